@@ -144,10 +144,14 @@ add_executable(muster node/main.cc)
 target_link_libraries(muster PRIVATE node)
 use_jemalloc(muster)
 
+# Apart, for tests of gossip: whoever links the simulator gets its stand-ins for libsodium's work.
+muster_library(link_tap simulation/link_tap.cc gossip)
+
 file(GLOB simulation_sources CONFIGURE_DEPENDS simulation/*.cc)
 list(REMOVE_ITEM simulation_sources ${pretend_slack_sources}
+                                    ${CMAKE_CURRENT_SOURCE_DIR}/simulation/link_tap.cc
                                     ${CMAKE_CURRENT_SOURCE_DIR}/simulation/main.cc)
-muster_library(simulation "${simulation_sources}" replica lmdb_store pretend_slack
+muster_library(simulation "${simulation_sources}" replica lmdb_store pretend_slack link_tap
                nlohmann_json::nlohmann_json)
 
 add_executable(muster-sim simulation/main.cc)

@@ -135,7 +135,7 @@ endfunction()
 
 file(GLOB_RECURSE support_sources CONFIGURE_DEPENDS support/*.cc)
 list(FILTER support_sources EXCLUDE REGEX "/(power_loss|planted)/")
-muster_library(test_support "${support_sources}" replica GTest::gmock rapidcheck)
+muster_library(test_support "${support_sources}" link_tap replica GTest::gmock rapidcheck)
 muster_schemas(test_support tests/gossip/recorded/v1)
 muster_schemas(test_support tests/gossip/later)
 

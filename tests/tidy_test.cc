@@ -63,6 +63,7 @@ const std::vector<Direction> kDirections = {
     {{"node/cli/demo"}, {"crdt/", "gossip/", "slack/", "node/", "simulation/slack_"}},
     {{"node/"}, {"crdt/", "gossip/", "slack/", "node/"}},
     {{"simulation/slack_"}, {"crdt/", "slack/", "simulation/slack_"}},
+    {{"simulation/link_tap."}, {"crdt/", "gossip/", "simulation/link_tap."}},
     {{"simulation/lmdb_disk."},
      {"crdt/", "simulation/", "node/lmdb_store.h", "node/journal_file.h", "node/write_behind.h"}},
     {{"simulation/"},

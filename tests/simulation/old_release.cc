@@ -16,7 +16,8 @@ simulation::Middle::Out OldRelease::opened(std::uint64_t connection, NodeIndex d
                                            NodeIndex accepter) {
   if (!old_.contains(dialler) && !old_.contains(accepter)) return {};
   Between& between = between_[connection];
-  const test::LinkTap::Pass pass = [this, &between](bool from_dialler, crdt::BytesView frame) {
+  const simulation::LinkTap::Pass pass = [this, &between](bool from_dialler,
+                                                          crdt::BytesView frame) {
     crdt::Bytes octets;
     for (const SaidV1& said : between.ears[from_dialler].hear(frame)) {
       ++said_[said.name];
@@ -24,8 +25,9 @@ simulation::Middle::Out OldRelease::opened(std::uint64_t connection, NodeIndex d
     }
     return octets;
   };
-  between.tap = std::make_unique<test::LinkTap>(configs_[dialler], configs_[accepter], rng_, pass);
-  test::LinkTap::Out first = between.tap->start();
+  between.tap =
+      std::make_unique<simulation::LinkTap>(configs_[dialler], configs_[accepter], rng_, pass);
+  simulation::LinkTap::Out first = between.tap->start();
   return {std::move(first.to_dialler), std::move(first.to_accepter)};
 }
 
@@ -35,7 +37,7 @@ simulation::Middle::Out OldRelease::bytes(std::uint64_t connection, bool from_di
   if (found == between_.end()) {
     return from_dialler ? Out{{}, std::move(bytes)} : Out{std::move(bytes), {}};
   }
-  test::LinkTap::Out out = found->second.tap->bytes(from_dialler, bytes);
+  simulation::LinkTap::Out out = found->second.tap->bytes(from_dialler, bytes);
   return {std::move(out.to_dialler), std::move(out.to_accepter)};
 }
 

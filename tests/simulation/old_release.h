@@ -11,10 +11,10 @@
 #include <string>
 #include <utility>
 
+#include "simulation/link_tap.h"
 #include "simulation/network.h"
 #include "simulation/setup.h"
 #include "tests/support/frame_v1.h"
-#include "tests/support/link_tap.h"
 
 namespace tests {
 
@@ -32,7 +32,7 @@ class OldRelease final : public simulation::Middle {
  private:
   struct Between {
     std::map<bool, EarV1> ears;  // By whether the dialler speaks.
-    std::unique_ptr<test::LinkTap> tap;
+    std::unique_ptr<simulation::LinkTap> tap;
   };
 
   std::set<simulation::NodeIndex> old_;

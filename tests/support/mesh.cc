@@ -118,7 +118,7 @@ void Mesh::carry(const End& from, crdt::Bytes bytes) {
   const auto tap = taps_.find(from);
   if (tap == taps_.end()) return inbox_[to].push_back(std::move(bytes));
   const bool from_dialler = tap->second.first;
-  LinkTap::Out out = tap->second.second->bytes(from_dialler, bytes);
+  simulation::LinkTap::Out out = tap->second.second->bytes(from_dialler, bytes);
   if (!from_dialler) std::swap(out.to_dialler, out.to_accepter);  // Now `from` comes first.
   if (!out.to_dialler.empty()) inbox_[from].push_back(std::move(out.to_dialler));
   if (!out.to_accepter.empty()) inbox_[to].push_back(std::move(out.to_accepter));
@@ -129,8 +129,8 @@ void Mesh::put_tap(const End& dialler, const End& accepter) {
     return from_dialler ? tap_(dialler.first, accepter.first, frame)
                         : tap_(accepter.first, dialler.first, frame);
   };
-  const auto tap = std::make_shared<LinkTap>(nodes_[dialler.first]->config,
-                                             nodes_[accepter.first]->config, rng_, pass);
+  const auto tap = std::make_shared<simulation::LinkTap>(
+      nodes_[dialler.first]->config, nodes_[accepter.first]->config, rng_, pass);
   taps_[dialler] = {true, tap};
   taps_[accepter] = {false, tap};
   inbox_[accepter].push_back(tap->start().to_accepter);

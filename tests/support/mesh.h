@@ -20,7 +20,7 @@
 #include "crdt/rng.h"
 #include "gossip/peer.h"
 #include "node/memory_store.h"
-#include "tests/support/link_tap.h"
+#include "simulation/link_tap.h"
 
 namespace test {
 
@@ -160,7 +160,7 @@ class Mesh {
   Tap tap_;
   Watch watch_;
   // By each end, and whether that is the one that dialled.
-  std::map<End, std::pair<bool, std::shared_ptr<LinkTap>>> taps_;
+  std::map<End, std::pair<bool, std::shared_ptr<simulation::LinkTap>>> taps_;
   std::set<std::pair<std::size_t, std::size_t>> cuts_;
   std::uint64_t next_link_ = 1;
   std::optional<gossip::LinkId> joining_;  // A link whose other end is no node,

@@ -1,11 +1,11 @@
-#include "tests/support/link_tap.h"
+#include "simulation/link_tap.h"
 
 #include <utility>
 
 #include "crdt/check.h"
 #include "gossip/peer.h"
 
-namespace test {
+namespace simulation {
 namespace {
 
 // As `self` would make it.
@@ -53,4 +53,4 @@ crdt::Bytes LinkTap::deliver(End& end) {
   return sealed;
 }
 
-}  // namespace test
+}  // namespace simulation

@@ -12,7 +12,7 @@
 #include "gossip/config.h"
 #include "gossip/secure_channel.h"
 
-namespace test {
+namespace simulation {
 
 class LinkTap {
  public:
@@ -41,4 +41,4 @@ class LinkTap {
   End accepter_;
 };
 
-}  // namespace test
+}  // namespace simulation
