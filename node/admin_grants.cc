@@ -6,15 +6,14 @@
 #include <utility>
 #include <vector>
 
-#include "crdt/codec.h"
 #include "crdt/edit.h"
-#include "crdt/hash64.h"
 #include "crdt/mv_register.h"
 #include "crdt/path.h"
 #include "crdt/planted.h"
 #include "crdt/remove_wins_set.h"
 #include "crdt/request_id.h"
 #include "gossip/noise_keys.h"
+#include "node/admin_revocation.h"
 #include "node/replica_name.h"
 
 namespace node {
@@ -23,11 +22,6 @@ namespace {
 using nlohmann::json;
 
 constexpr std::string_view kToken = "token";
-
-// A record of a revocation holds the context of a document, and peers take it however many writers
-// a member invents: each is two varints.
-static_assert(crdt::Document::kOctetsMax / crdt::Document::kEntryOctets * 20 <
-              crdt::kRecordValueBytesMax);
 
 const crdt::RemoveWinsSet kWho("who");
 
@@ -115,48 +109,6 @@ std::vector<Given> ways_to(const crdt::Document& grants, const crdt::Leaf& token
     for (const crdt::Leaf* leaf : tokens.values(grants)) follow(*leaf);
   }
   return ways;
-}
-
-// A word that revokes a name: a record with the context of the document as its writer knew it. Two
-// words that know different things are two records. Former versions wrote one that says nothing.
-crdt::Record revocation(std::string_view name, const crdt::VersionVector& known) {
-  const crdt::Bytes value = crdt::encode(known);
-  const crdt::Bytes hash = crdt::to_hex(crdt::big_endian(crdt::hash64(value)));
-  return {crdt::record_key(kRevocationKind, std::string(name) + "/" + hash), value};
-}
-
-struct Revocations {
-  std::vector<crdt::Record> words;
-  bool sound = true;  // None of them is damaged.
-
-  [[nodiscard]] bool any() const { return !words.empty() || !sound; }
-
-  // Whether whoever is revoked had granted it when that was said, each time. What cannot be read
-  // knew of nothing.
-  [[nodiscard]] bool knew(const crdt::Dot& dot) const {
-    return sound && std::all_of(words.begin(), words.end(), [&](const crdt::Record& word) {
-             if (word.key.find('/') == word.key.npos) return true;
-             const auto known = crdt::decode_version_vector(word.value);
-             return known && known->covers(dot);
-           });
-  }
-};
-
-Revocations revocations_of(crdt::Repository& repository, std::string_view name) {
-  Revocations found;
-  if (!is_name(name)) return found;
-  for (const crdt::Bug bug : {crdt::Bug::kRevokedGrantedAgain, crdt::Bug::kRevocationPurged}) {
-    if (crdt::planted(bug)) return found;
-  }
-  const crdt::Bytes former = crdt::record_key(kRevocationKind, name);
-  const auto first = repository.record(former);
-  if (first && *first) found.words.push_back({former, **first});
-  const auto scanned = repository.scan_records(former + "/", [&](auto key, auto value) {
-    found.words.push_back({crdt::Bytes(key), crdt::Bytes(value)});
-    return true;
-  });
-  found.sound = first && scanned;
-  return found;
 }
 
 // Whether nobody on those ways had been revoked before.

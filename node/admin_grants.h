@@ -5,7 +5,7 @@
 //          its token is worth ("token/<name>": a role, a space, the token's hash in hexadecimal).
 //          A token opens the admin API of every peer for as long as its name is in the set. A name
 //          is granted once: what was revoked stays revoked, also where a peer that was away grants
-//          it meanwhile. A record of its own says so too, kRevocationKind and the name: a member
+//          it meanwhile. A record of its own says so too (node/admin_revocation.h): a member
 //          can fill the document, and must not keep anybody from being revoked. It also says how
 //          much was known of the document by then: what the revoked one had granted stays. What
 //          they grant where that is not known yet opens nothing once it is, nor what comes of it.
@@ -28,7 +28,6 @@
 namespace node {
 
 inline constexpr std::string_view kGrantsKey = "cluster/admins";
-inline constexpr char kRevocationKind = 'x';
 
 // An organisation's operators and scrapers over many years; a request reads one of them.
 inline constexpr std::size_t kGrantsMax = 1'000;
