@@ -125,7 +125,7 @@ struct Config {
   // 100, all of whom offer each other what they have, a change costs 10,000 messages.
   std::size_t mesh_max = 32;
 
-  static constexpr std::size_t kPeersMax = 1'024;  // A bound for what comes in; 300 were simulated.
+  static constexpr std::size_t kPeersMax = 1'024;  // Bounds what comes in; 1,000 were simulated.
 };
 
 }  // namespace gossip

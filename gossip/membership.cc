@@ -75,19 +75,22 @@ Swim Membership::message(SwimKind kind, std::uint32_t number) const {
 }
 
 // What it is accused of goes first: only it can refute.
-Swim Membership::with_news(Swim message, MemberId to) {
+Swim Membership::with_news(Swim message, MemberId to, std::size_t most) {
   const auto accused = members_.find(to);
   if (accused != members_.end() && suspicions_.contains(to)) {
     message.news.push_back(news_of(to, accused->second));
   }
   if (news_.empty()) return message;
-  for (const News& news : news_.take(kNewsMax, members_.size() + 1)) message.news.push_back(news);
+  for (const News& news : news_.take(most, members_.size() + 1)) message.news.push_back(news);
   return message;
 }
 
 void Membership::send(MemberId to, Swim message) {
   const Member* member = find(to);
   if (member == nullptr || !member->linked) return;
+  std::erase_if(message.news, [&](const News& news) {
+    return news.member != to && leapt_.contains(news.member);
+  });
   output_.sends.push_back({to, std::move(message)});
 }
 
@@ -95,7 +98,7 @@ void Membership::send_all(const std::vector<News>& news) {
   Swim said = message(SwimKind::kNews);
   said.news = news;
   for (const auto& [id, member] : members_) {
-    if (member.linked) output_.sends.push_back({id, said});
+    if (member.linked) send(id, said);
   }
 }
 
@@ -118,6 +121,7 @@ MembershipOutput Membership::take_output() { return std::exchange(output_, {}); 
 void Membership::link_up(Instant now, MemberId id) {
   Member* member = known(id);
   if (member == nullptr || std::exchange(member->linked, true)) return;
+  member->spoke = false;
   if (++linked_ == 1 && round_at_) round_at_ = now + kRoundEvery;
   Swim hello = message(SwimKind::kNews);
   if (member->incarnation > 0 && member->state != Liveness::kAlive) {
@@ -348,7 +352,7 @@ void Membership::give_up_silent(Instant now) {
 void Membership::run_round(Instant now) {
   if (!round_at_ || *round_at_ > now || linked_ == 0) return;
   for (const MemberId to : draw_linked(kRoundFanout, self_)) {
-    if (!news_.empty()) send(to, with_news(message(SwimKind::kNews), to));
+    if (!news_.empty()) send(to, with_news(message(SwimKind::kNews), to, kRoundNewsMax));
   }
   round_at_.reset();
   if (!news_.empty()) round_at_ = now + kRoundEvery;

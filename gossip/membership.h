@@ -10,13 +10,15 @@
 //          What one member believes and another does not travels behind probes and, while there is
 //          news, in rounds of their own; digests in probes find what was missed.
 // Units    a period is 0.8 s unless configured; all other times are multiples of it.
-// Size     kRelaysMax probes for others; one entry a member; kNewsMax news a message, views apart.
+// Size     kRelaysMax probes for others; one entry a member; kNewsMax news a message, but for
+//          rounds and views.
 // Laws     a member that answers is never dead for longer than it takes to hear and refute.
 //          Nobody who holds a link takes another's word for a death: it only hastens the verdict.
 //          What a member says of itself over its own link outweighs whatever others say of it.
 //          Members come and go by add() and remove() alone: the dead are kept, the unknown ignored.
 // Errors   an incarnation more than kJumpMax above what is known is a lie, is not believed, and
-//          counted.
+//          counted. A member's first word on a link may be that far, for liars may have driven it
+//          there: it is believed here, and not passed on.
 // Source   SWIM (Das, Gupta, Motivala 2002); Lifeguard (arXiv 1707.00788).
 #pragma once
 
@@ -24,6 +26,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "crdt/instant.h"
@@ -64,6 +67,9 @@ class Membership {
   // Rounds of news: five in the time that a member has to refute reach a thousand members.
   static constexpr std::chrono::milliseconds kRoundEvery{200};
   static constexpr std::size_t kRoundFanout = 3;
+  // Some 25 KB. Where a thousand members start at once there is news of each, and whoever is not
+  // heard of within the longest suspicion is taken for dead.
+  static constexpr std::size_t kRoundNewsMax = 1'024;
 
   // Views that differ are exchanged after this, doubling while that changes nothing: members that
   // do not list the same others differ for good.
@@ -74,14 +80,16 @@ class Membership {
   static constexpr std::chrono::milliseconds kLateMax{200};
 
   // A start takes kStartStep numbers, of which refutations use up some. A jump as far as kJumpMax
-  // would take a million starts that nobody here heard of; to use up all numbers, 2^34 lies.
+  // would take a million starts that nobody here heard of; to reach kIncarnationMax, 2^32 lies.
   static constexpr std::uint64_t kStartStep = 1 << 10;
   static constexpr std::uint64_t kJumpMax = 1 << 30;
+  static constexpr std::uint64_t kIncarnationMax = std::uint64_t{1} << 62;
 
   struct Member {
     std::uint64_t incarnation = 0;
     Liveness state = Liveness::kSuspect;  // Neither counted on nor given up, at first.
     bool linked = false;
+    bool spoke = false;   // On that link.
     bool ready = false;   // As it said over its link; where members are sparse, as others say.
     crdt::Instant since;  // Of `state`.
   };
@@ -140,7 +148,7 @@ class Membership {
   [[nodiscard]] std::chrono::milliseconds scaled(std::chrono::milliseconds time) const;
   [[nodiscard]] SuspicionLimits limits() const;
   [[nodiscard]] Swim message(SwimKind kind, std::uint32_t number = 0) const;
-  [[nodiscard]] Swim with_news(Swim message, MemberId to);
+  [[nodiscard]] Swim with_news(Swim message, MemberId to, std::size_t most = kNewsMax);
   void send(MemberId to, Swim message);
   void send_all(const std::vector<News>& news);
   void tell(crdt::Instant now, const News& news);
@@ -170,6 +178,7 @@ class Membership {
            Liveness state);
   void accuse(crdt::Instant now, MemberId id, bool certain);
   void suspect(crdt::Instant now, MemberId id, Member& member, const News& news);
+  [[nodiscard]] bool credible(MemberId from, Member& member, std::uint64_t claimed);
   void hear_claim(crdt::Instant now, MemberId from, Member& member, const Swim& message);
   void hear_news(crdt::Instant now, MemberId from, const News& news);
   void hear_of_self(crdt::Instant now, MemberId from, const News& news);
@@ -191,6 +200,7 @@ class Membership {
   bool begun_ = false;
   std::map<MemberId, Member> members_;
   std::map<MemberId, Suspicion> suspicions_;
+  std::set<MemberId> leapt_;  // By such a word: others would take news of them for lies.
   std::size_t linked_ = 0;
   std::size_t dead_ = 0;
   std::uint64_t digest_ = 0;

@@ -50,6 +50,7 @@ void Membership::set(Instant now, MemberId id, Member& member, std::uint64_t inc
     output_.changed.push_back(id);
   }
   member.incarnation = incarnation;
+  if (incarnation <= kJumpMax) leapt_.erase(id);
   view_every_ = kViewAfterMin;
   view_at_ = now + view_every_;
 }
@@ -86,6 +87,7 @@ void Membership::suspect(Instant now, MemberId id, Member& member, const News& n
 void Membership::heard(Instant now, MemberId from, const Swim& message) {
   Member* member = known(from);
   if (member == nullptr || !member->linked || message.incarnation == 0) return;
+  if (!credible(from, *member, message.incarnation)) return output_.lied.push_back(from);
   hear_claim(now, from, *member, message);
   for (const News& news : message.news) hear_news(now, from, news);
   switch (message.kind) {
@@ -104,6 +106,15 @@ void Membership::heard(Instant now, MemberId from, const Swim& message) {
     case SwimKind::kView:
       return answer_view(from, message);
   }
+}
+
+// A member says each of its incarnations on all of its links, and refutes nothing beyond kJumpMax.
+bool Membership::credible(MemberId from, Member& member, std::uint64_t claimed) {
+  if (claimed > kIncarnationMax) return false;
+  const bool leaps = claimed > member.incarnation && claimed - member.incarnation > kJumpMax + 1;
+  if (std::exchange(member.spoke, true)) return !leaps;
+  if (leaps) leapt_.insert(from);
+  return true;
 }
 
 // What it says of itself. An accusation ends only where it was heard: with a greater incarnation.

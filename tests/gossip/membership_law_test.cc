@@ -37,24 +37,41 @@ TEST(MembershipLaw, NobodyIsDeclaredDeadInAnHourOfPauses) {
   EXPECT_TRUE(world.run_until(10s, [&] { return world.all_alive(); }));
 }
 
+void restart_nine_in_ten(MemberWorld& world) {
+  for (std::size_t node = 0; node < world.size(); ++node) world.kill_process(node);
+  for (std::size_t node = 0; node < world.size(); ++node) {
+    if (node % 10 != 0) world.restart(node);
+  }
+}
+
+bool each_tenth_is_dead(const MemberWorld& world) {
+  for (std::size_t node = 0; node < world.size(); node += 10) {
+    if (!world.all_believe(node, Liveness::kDead)) return false;
+  }
+  return true;
+}
+
 // No zombie, nobody forgotten: of a thousand that are started again, one in ten does not come back.
 TEST(MembershipLaw, AfterARestartOfAThousandTheRunningAreAliveAndTheOthersDead) {
   MemberWorld world(1'000, 3);
   ASSERT_TRUE(world.run_until(3 * Membership::kPeriod, [&] { return world.all_alive(); }));
   world.run_for(3s);
   EXPECT_EQ(world.deaths(), 0u);
-  for (std::size_t node = 0; node < world.size(); ++node) world.kill_process(node);
-  for (std::size_t node = 0; node < world.size(); ++node) {
-    if (node % 10 != 0) world.restart(node);
-  }
+  restart_nine_in_ten(world);
   EXPECT_TRUE(world.run_until(4 * Membership::kPeriod, [&] { return world.all_alive(); }));
-  EXPECT_TRUE(world.run_until(60s, [&] {
-    for (std::size_t node = 0; node < world.size(); node += 10) {
-      if (!world.all_believe(node, Liveness::kDead)) return false;
-    }
-    return true;
-  }));
+  EXPECT_TRUE(world.run_until(60s, [&] { return each_tenth_is_dead(world); }));
   EXPECT_TRUE(world.all_alive());
+}
+
+// As a thousand peers do link. News of each must be everywhere before the silent are given up.
+TEST(MembershipLaw, NoneOfAThousandWithAFewLinksEachIsTakenForDeadWhenAllStartAgain) {
+  MemberWorld world(1'000, 3, true);
+  ASSERT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
+  restart_nine_in_ten(world);
+  EXPECT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
+  EXPECT_TRUE(world.run_until(15s, [&] { return each_tenth_is_dead(world); }));
+  EXPECT_TRUE(world.all_alive());
+  EXPECT_EQ(world.deaths(), 0u);
 }
 
 }  // namespace

@@ -201,6 +201,25 @@ TEST(Memberlist, Bug358AnAccusationUnderTheGreatestIncarnationIsRefusedAndCounte
   EXPECT_EQ(world.deaths(), 0u);
 }
 
+// Whoever passed it on would be called the liar.
+TEST(OwnIncarnation, ThatJumpsIsRefusedAndCountedOnce) {
+  GrownWorld world(8, 14);
+  world.lie(1, 0, said(std::uint64_t{1} << 40, {}));
+  EXPECT_EQ(world.member(0).find(MemberWorld::id(1))->incarnation, world.member(1).incarnation());
+  world.run_for(30s);
+  EXPECT_EQ(world.lies(), 1u);
+  EXPECT_TRUE(world.all_alive());
+}
+
+TEST(OwnIncarnation, ThatIsFarAheadOnANewLinkMakesNoLiarOfWhoHearsIt) {
+  GrownWorld world(8, 14);
+  world.cut(1, 2);
+  world.roll_back(1, std::uint64_t{1} << 40);
+  world.run_for(30s);
+  EXPECT_TRUE(world.member(0).alive(MemberWorld::id(1)));
+  EXPECT_EQ(world.lies(), 0u);
+}
+
 // The same in many steps, each of which is believed: it is refuted as often.
 TEST(Memberlist, Bug359ALiarThatGoesOnForAnHourEvictsNobodyThatHoldsItsLinks) {
   GrownWorld world(8, 15);
