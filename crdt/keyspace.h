@@ -8,7 +8,7 @@
 //   c <peer public key>                    how far this store covers that peer's log
 //   u <ordinal, first seq, run: 8 each>    a run, and where in the log it began
 //   k                                      why this store is catching up; absent where it is not
-//   w                                      that the last run wrote two histories; absent otherwise
+//   w                                      who says that the last run wrote two histories, if any
 //   j                                      by what the owner judged what peers sent
 //   q                                      that the digest is to be counted; absent where it is
 //   x <document key>                       that the document was found damaged (crdt/damage.h)

@@ -271,8 +271,10 @@ class Repository {
   void ascribe(const std::map<std::string, std::uint64_t>& behind, std::uint64_t since,
                ReplicaId anew);
   // No cursor of this store, or of another into this run, is worth anything: the next run begins
-  // without them.
-  void disown_run();
+  // without them. `witness`: the peer that says so.
+  void disown_run(BytesView witness);
+  // On whose word the run before this one was disowned; empty where it was not.
+  [[nodiscard]] const Bytes& witness() const { return witness_; }
 
  private:
   struct Cached {
@@ -359,6 +361,7 @@ class Repository {
   std::optional<WallTime> oldest_;
   std::uint64_t purged_records_ = 0;
   ReplicaId run_;
+  Bytes witness_;
   std::uint64_t head_ = 0;
   std::deque<LogRow> tail_;  // The last rows up to head_: each is offered to every peer soon after.
   StoreDigest digest_;

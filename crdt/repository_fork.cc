@@ -53,11 +53,13 @@ void Repository::ascribe_record(const Bytes& key, ReplicaId anew) {
   append(LogRow{{}, {}, {renamed}, {}});
 }
 
-void Repository::disown_run() { txn_->put(keyspace::put_back(), {}); }
+void Repository::disown_run(BytesView witness) { txn_->put(keyspace::put_back(), witness); }
 
 // Whether the run that begins is the first after one that was disowned.
 bool Repository::take_disowned() {
-  if (!txn_->get(keyspace::put_back())) return false;
+  const auto witness = txn_->get(keyspace::put_back());
+  witness_ = witness.value_or("");
+  if (!witness) return false;
   txn_->erase(keyspace::put_back());
   for (const auto& [peer, cursor] : cursors()) txn_->erase(keyspace::cursor(peer));
   return true;

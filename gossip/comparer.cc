@@ -287,6 +287,7 @@ Comparer::Verdict Comparer::take(Instant now, LinkId link, const Compare& compar
   Run& run = *run_;
   if (run.begins && run.phase == Phase::kAsking) return on_answer(now, compare);
   if (compare.step == Step::kSymbols) return on_symbols(now, compare);
+  if (compare.step == Step::kAll && !run.source) return "it gives up on a sketch that it never got";
   if (compare.step == Step::kAll || compare.step == Step::kBusy) {
     if (compare.step == Step::kAll) rescans_.push_back(link);
     if (compare.step == Step::kAll) ++counts_.differed;

@@ -70,6 +70,11 @@ class Comparer {
   void lost(crdt::Instant now, LinkId link);
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 
+  // Who began the comparison that is under way, if it was not this side.
+  [[nodiscard]] std::optional<LinkId> asker() const {
+    return run_ && !run_->begins ? std::optional(run_->link) : std::nullopt;
+  }
+
   // Whether the walk that is under way is this one's; it then wants each item, and its end.
   [[nodiscard]] bool walks() const;
   void meet(const crdt::Repository::Item& item);

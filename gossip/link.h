@@ -50,6 +50,7 @@ struct Link {
   std::uint64_t their_head = 0;           // Where the peer's log stood, as last heard.
   std::set<crdt::ReplicaId> their_links;  // Runs that the peer holds a link to.
   bool catching_up = false;               // The peer's store is.
+  bool blameless = false;                 // It ends, and the peer broke no rule.
 
   // Where peers link with some of many (gossip/peer_tree.cc).
   bool branch = true;      // Changes pass here at once, as long as all see the same members.

@@ -46,6 +46,7 @@ Peer::Peer(Config config, std::string name, const crdt::Rng::Seed& seed, crdt::R
   }
   set_back_ = !repository_.catching_up().empty();
   load_roster();
+  name_witness();
   for (const auto& [peer, cursor] : repository_.cursors()) covered_[cursor.run] = cursor.seq;
 }
 

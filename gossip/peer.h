@@ -196,7 +196,7 @@ class Peer {
   [[nodiscard]] const Roster& roster() const { return roster_; }
   [[nodiscard]] const Standing* self() const { return roster_.find(public_key_); }
 
-  // What was refused of other nodes' words about the roster since the start: how often, and the
+  // What was refused of other nodes' words since the start, lies among them: how often, and the
   // last few, in sentences.
   [[nodiscard]] std::uint64_t roster_refusals() const { return refusals_; }
   [[nodiscard]] const std::deque<std::string>& last_refusals() const { return last_refusals_; }
@@ -220,6 +220,7 @@ class Peer {
     crdt::ReplicaId run;                      // Of its last link,
     crdt::ReplicaId run_before;               // and the one that it was not any more.
     std::optional<crdt::Instant> doubled_at;  // That one was back.
+    crdt::Instant walks_again_at{};  // From when on its comparisons may have this store read.
     bool noted_dead = false;
     bool near = true;            // One that this peer links with: all, in a small cluster.
     std::uint64_t holds = 0;     // Of this log, as it let others say,
@@ -260,11 +261,15 @@ class Peer {
   void leave_removed(crdt::Instant now);
   void tend_self();
   void take_entries(const crdt::Change& change);
-  void refuse(std::string what);
+  void refuse(std::string what);         // For the log and for operators,
+  void count_refusal(std::string what);  // or for them alone.
+  void blame(Target& liar, const std::string& what);
+  // Ends the link as a broken rule does, for a reason that is no fault of its peer's.
+  [[nodiscard]] static Verdict without_blame(Link& link, std::string why);
   [[nodiscard]] bool holds_forged(const Link& link, const crdt::Change& change);
   [[nodiscard]] crdt::Change without_forged(const crdt::Change& change) const;
-  Verdict judge_horizon(const Link& link, const std::string& key,
-                        const std::vector<crdt::Leaf>& leaves);
+  [[nodiscard]] Verdict judge_horizon(const std::string& key,
+                                      const std::vector<crdt::Leaf>& leaves) const;
   crdt::Result<void> publish(const crdt::Record& entry);
   bool greet(Link& link, crdt::BytesView& bytes);
   void join_bytes(LinkId link, crdt::BytesView bytes);
@@ -417,6 +422,7 @@ class Peer {
                                                    const crdt::VersionVector& context) const;
   [[nodiscard]] bool contradicts(const Link& link, const std::string& key,
                                  const crdt::Fragment& fragment);
+  void name_witness();
   [[nodiscard]] Verdict went_back(crdt::Instant now, const Link& link);
 
   Config config_;

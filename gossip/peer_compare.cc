@@ -34,6 +34,9 @@ void Peer::compare(Instant now) {
 
 // What the comparison wants done.
 void Peer::say_compared(Instant now) {
+  if (const auto asker = comparer_.asker()) {
+    target_of(*links_.at(*asker))->walks_again_at = now + config_.compare_every / 2;
+  }
   if (comparer_.take_busy() && compare_at_) {
     compare_at_ = std::min(*compare_at_, now + kCompareAgainAfter);
   }
@@ -63,6 +66,10 @@ void Peer::cover_nothing() {
 
 Peer::Verdict Peer::on(Instant now, Link& link, const Compare& compare) {
   if (compare.step >= Compare::Step::kPart) return hear_survey(now, link, compare);
+  // Sums that differ have all of this store read, while no other peer can compare with it. No
+  // answer: after kBusy an honest peer would try again with everybody, each minute.
+  const bool too_soon = now < target_of(link)->walks_again_at;
+  if (compare.step == Compare::Step::kSums && too_soon) return std::nullopt;
   bool accepted = false;
   const Verdict broken = comparer_.take(now, link.id, compare, accepted);
   if (accepted) ask_for_named(link, compare);

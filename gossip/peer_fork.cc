@@ -18,6 +18,10 @@ namespace {
 // same: it holds up nobody.
 constexpr std::chrono::seconds kDoubtMax{5};
 
+// Times Config::run_min: for so long the peer on whose word a run began cannot end it, too. Any
+// other can, should the machine really be put back again.
+constexpr int kSameWitnessAfter = 10;
+
 }  // namespace
 
 bool Peer::knows_unshared(const DocumentContext& theirs) const {
@@ -80,10 +84,21 @@ bool Peer::contradicts(const Link& link, const std::string& key, const crdt::Fra
   return crdt::forked(**document, fragment, self_, std::max(behind, fragment.asker.of(self_)));
 }
 
+// Nothing here can tell whether it lied. Operators can: they know what they have put back.
+void Peer::name_witness() {
+  for (const auto& [key, target] : targets_) {
+    if (view_of(key.bytes) != repository_.witness()) continue;
+    count_refusal(target.config.name +
+                  " knew of changes by this peer that were not here, so a new run began: unless "
+                  "this machine was put back to a snapshot, that was a lie");
+  }
+}
+
 // What this process wrote since nobody has: it goes under another id, as if somebody else had
 // written it on a store that was rolled back. The run that begins then fetches what is missing.
 Peer::Verdict Peer::went_back(Instant now, const Link& link) {
-  if (!began_ || now - *began_ < config_.run_min) {
+  const int times = key_of(link) == repository_.witness() ? kSameWitnessAfter : 1;
+  if (!began_ || now - *began_ < times * config_.run_min) {
     return "it knows of changes by this process that were never made";
   }
   went_back_ = true;
@@ -92,7 +107,7 @@ Peer::Verdict Peer::went_back(Instant now, const Link& link) {
   const crdt::ReplicaId anew{rng_.next() | 1};
   if (!behind.empty()) repository_.ascribe(behind, unshared_.since(), anew);
   unshared_ = {};
-  repository_.disown_run();
+  repository_.disown_run(key_of(link));
   repository_.want_new_run();
   const std::string found = "this machine's memory went back in time while it ran, or " +
                             link.name + " lies: it holds changes by this process that are not here";

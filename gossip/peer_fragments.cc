@@ -70,7 +70,7 @@ Peer::Verdict Peer::take_stored(Instant now, Link& link, const std::string& key,
 
 Peer::Verdict Peer::take(Instant now, Link& link, const std::string& key,
                          const crdt::Fragment& fragment) {
-  if (auto lie = judge_horizon(link, key, fragment.fresh)) return lie;
+  if (auto lie = judge_horizon(key, fragment.fresh)) return lie;
   if (!went_back_ && contradicts(link, key, fragment)) return went_back(now, link);
   const bool aside = asked_aside(link, key);
   Verdict broken = merge(link, key, fragment);
@@ -89,11 +89,12 @@ Peer::Verdict Peer::on(Instant now, Link& link, const Records& records) {
     const bool missed = records.missed && link.said.takes_missed;
     if (wanted || repaired || missed) change.records.push_back(record);
   }
+  if (change.records.empty()) return std::nullopt;  // No progress: it could go on for ever.
+  link.stuck_at = now + kStuckAfter;
   if (holds_forged(link, change)) change = without_forged(change);
   if (!fits_offer(change)) return "it sent more records at once than an offer can name";
-  link.stuck_at = now + kStuckAfter;
   const auto outcome = repository_.apply(change, {link.hello->run, 0});
-  if (!outcome) return "cannot store its records: " + outcome.error().message;
+  if (!outcome) return without_blame(link, "cannot store its records: " + outcome.error().message);
   if (outcome->seq != 0) {
     take_entries(change);
     forward(link, outcome->seq, change);

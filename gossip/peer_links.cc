@@ -109,8 +109,19 @@ void Peer::link_bytes(Instant now, LinkId id, crdt::BytesView bytes) {
 
 // What comes through the channel is as the peer sent it.
 void Peer::caught_lying(Instant now, Link& link, const std::string& what) {
-  if (Target* liar = target_of(link)) ++liar->lies;
+  Target* liar = target_of(link);
+  if (liar != nullptr && !link.blameless) blame(*liar, what);
   drop(now, link.id, what);
+}
+
+void Peer::blame(Target& liar, const std::string& what) {
+  ++liar.lies;
+  count_refusal(liar.config.name + " broke a rule: " + what);
+}
+
+Peer::Verdict Peer::without_blame(Link& link, std::string why) {
+  link.blameless = true;
+  return why;
 }
 
 void Peer::established(Link& link) {
@@ -275,6 +286,7 @@ void Peer::tend_links(Instant now) {
     } else if (link.asked && *link.asked + 2 * config_.ping_after <= now) {
       drop(now, id, "nothing heard in answer to a ping");
     } else if (link.stuck_at && *link.stuck_at <= now) {
+      count_refusal(link.name + " did not send what it had offered");  // It may be slow, no liar.
       drop(now, id, "what it offered does not come");
     } else if (link.hello) {
       tend_link(now, link);

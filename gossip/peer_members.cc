@@ -45,9 +45,9 @@ void Peer::tend_members(Instant now) {
   }
   for (const MemberId id : output.lied) {
     Target* target = target_of(id);
-    if (target == nullptr || target->lies++ > 0) continue;
-    note(Severity::kWarning, "refused what " + target->config.name +
-                                 " says about others: an incarnation that nobody can have");
+    if (target == nullptr) continue;
+    blame(*target, "it names an incarnation that nobody can have");
+    if (target->lies == 1) note(Severity::kWarning, last_refusals_.back());  // Its link stays.
   }
   for (const MemberId id : output.changed) follow(now, id);
 }
@@ -78,7 +78,7 @@ bool Peer::caught_up() const {
 }
 
 void Peer::judge_readiness(Instant now) {
-  if (!willing_ || !caught_up()) {
+  if (!willing_ || roster_.removed(public_key_) || !caught_up()) {
     caught_up_since_.reset();
   } else if (!caught_up_since_) {
     caught_up_since_ = now;

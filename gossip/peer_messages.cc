@@ -233,14 +233,13 @@ bool Peer::knows_more(const std::string& key, const crdt::VersionVector& theirs)
 
 // Nothing of it is stored, so a peer that lies cannot have the others forget what is young: all of
 // them refuse it, and with it the link that brought it.
-Peer::Verdict Peer::judge_horizon(const Link& link, const std::string& key,
-                                  const std::vector<crdt::Leaf>& leaves) {
+Peer::Verdict Peer::judge_horizon(const std::string& key,
+                                  const std::vector<crdt::Leaf>& leaves) const {
   if (key != crdt::kHorizonKey) return std::nullopt;
   const bool beyond = std::any_of(leaves.begin(), leaves.end(), [&](const crdt::Leaf& leaf) {
     return crdt::is_beyond(leaf, horizon_limit_);
   });
   if (!beyond) return std::nullopt;
-  refuse(link.name + " wanted records to be forgotten that are too young for it");
   return "it wants records to be forgotten that are too young for it, by this machine's clock";
 }
 
@@ -254,7 +253,7 @@ Peer::Verdict Peer::on(Instant now, Link& link, const Push& push) {
     return "it sent a first-hand change under a replica id that it did not announce";
   }
   for (const crdt::DocumentDelta& part : push.change.deltas) {
-    if (auto lie = judge_horizon(link, part.key, part.delta.written)) return lie;
+    if (auto lie = judge_horizon(part.key, part.delta.written)) return lie;
     // What else is gone, fragments say.
     if (!went_back_ && knows_more(part.key, part.delta.advance)) return went_back(now, link);
   }
@@ -372,7 +371,9 @@ Peer::Verdict Peer::on(Instant now, Link& link, const Offer& offer) {
 Peer::Verdict Peer::on(Instant, Link& link, const Expand& expand) {
   const crdt::Result<std::optional<Offer>> spelt =
       link.sender.expand(repository_, link.hello->run, expand);
-  if (!spelt) return "cannot read the rows it asks for: " + spelt.error().message;
+  if (!spelt) {
+    return without_blame(link, "cannot read the rows it asks for: " + spelt.error().message);
+  }
   if (*spelt) send(link, **spelt);
   return std::nullopt;
 }

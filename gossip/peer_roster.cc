@@ -63,6 +63,11 @@ void Peer::load_roster() {
            "cannot use what this node was set up with: " + taken.error().message);
     }
   }
+  if (self() != nullptr && config_.letter != 0 && self()->member.letter != config_.letter) {
+    note(Severity::kInfo,
+         "this peer's letter is " + std::string(1, self()->member.letter) +
+             ", as the roster says, not that of its configuration; muster peers letter changes it");
+  }
   follow_roster(Instant{});
   leave_removed(Instant{});
 }
@@ -180,10 +185,18 @@ void Peer::take_entries(const crdt::Change& change) {
 }
 
 void Peer::refuse(std::string what) {
-  ++refusals_;
   note(Severity::kWarning, what);
+  count_refusal(std::move(what));
+}
+
+void Peer::count_refusal(std::string what) {
+  ++refusals_;
+  if (last_refusals_.size() == kRefusalsMax) {
+    // What is said over and over takes the place of nothing else.
+    const auto same = std::ranges::find(last_refusals_, what);
+    last_refusals_.erase(same == last_refusals_.end() ? last_refusals_.begin() : same);
+  }
   last_refusals_.push_back(std::move(what));
-  if (last_refusals_.size() > kRefusalsMax) last_refusals_.pop_front();
 }
 
 bool Peer::holds_forged(const Link& link, const crdt::Change& change) {

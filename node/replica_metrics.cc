@@ -136,7 +136,7 @@ std::string help_of(std::string_view counter) {
       {"peer_warnings", "Times that a peer did what it should not."},
       {"records_purged", "Records that were forgotten for their age."},
       {"replies_before_every_peer_had_the_change", "Answers after which a change was still local."},
-      {"roster_refused", "Entries about members, and joiners, that were refused."},
+      {"roster_refused", "Entries about members, joiners, and words of peers that were refused."},
       {"slack_calls", "Calls of Slack's Web API."},
       {"slack_calls_rate_limited", "Calls that Slack refused for their rate."},
       {"slack_calls_refused", "Calls that Slack refused for another reason."},

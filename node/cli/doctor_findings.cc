@@ -245,8 +245,8 @@ void judge_peers(const Json& status, const std::string& software, std::vector<Fi
       findings.push_back({"lying-peer",
                           name + " said what no honest peer with a right clock says, " +
                               times(lies) + "; it was refused, and nothing of it is stored",
-                          "see what it was (this peer's log, roster_refused of muster status "
-                          "--json), and look at the clocks of both machines and at its software; "
+                          "see what it was (muster status, under \"refused lately\"), "
+                          "and look at the clocks of both machines and at its software; "
                           "where somebody else runs it, remove it from the cluster"});
     }
     if (is_true(peer, "doubled")) findings.push_back(doubled_peer("the key of " + name));

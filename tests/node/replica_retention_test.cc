@@ -201,7 +201,8 @@ TEST_F(ReplicaRetention, AHorizonYoungerThanAnybodyMayAskForIsRefusedFromPushesA
     EXPECT_EQ(status(node)["records"], 2) << "the push";
     EXPECT_FALSE(status(node)["retention"].contains("since"));
     EXPECT_GT(status(node)["peers"][1]["lies"], 0);
-    EXPECT_THAT(status(node)["roster_refused"].dump(), HasSubstr("c wanted records to be forgot"));
+    EXPECT_THAT(status(node)["roster_refused"].dump(),
+                HasSubstr("c broke a rule: it wants records to be forgot"));
   }
   const auto before = status(0)["peers"][1]["lies"].get<int>();
   cluster.pass(1min);

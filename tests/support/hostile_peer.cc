@@ -42,17 +42,23 @@ LonePeer::LonePeer(std::vector<gossip::PeerConfig> peers, gossip::Config config)
     : LonePeer(of_test(std::move(peers), std::move(config)), "victim", kRun) {}
 
 LonePeer::LonePeer(gossip::Config config, const std::string& name, crdt::ReplicaId run)
-    : config_(std::move(config)) {
-  repository_.use(store_.begin());
-  CHECK(repository_.open());
-  repository_.begin_run(run);
-  peer_.emplace(config_, name, crdt::Rng::Seed{9}, run, repository_);
+    : config_(std::move(config)), name_(name) {
+  begin_run(run);
+}
+
+void LonePeer::begin_run(crdt::ReplicaId run) {
+  peer_.reset();
+  repository_.emplace();
+  repository_->use(store_.begin());
+  CHECK(repository_->open());
+  repository_->begin_run(run);
+  peer_.emplace(config_, name_, crdt::Rng::Seed{9}, run, *repository_);
   CHECK(store_.commit());
 }
 
 void LonePeer::batch(const std::function<void(gossip::Peer&, crdt::Repository&)>& body) {
-  repository_.use(store_.begin());
-  body(*peer_, repository_);
+  repository_->use(store_.begin());
+  body(*peer_, *repository_);
   peer_->batch_end(now_);
   CHECK(store_.commit());
   gossip::Output output = peer_->take_output();
@@ -104,7 +110,7 @@ std::map<crdt::Bytes, crdt::Bytes> LonePeer::data() const {
 }
 
 gossip::PeerStatus LonePeer::status() {
-  repository_.use(store_.begin());
+  repository_->use(store_.begin());
   const gossip::PeerStatus status = peer_->status().front();
   store_.abort();
   return status;

@@ -29,6 +29,8 @@ class LonePeer {
   explicit LonePeer(std::vector<gossip::PeerConfig> peers, gossip::Config config = {});
   LonePeer(gossip::Config config, const std::string& name, crdt::ReplicaId run);
 
+  void begin_run(crdt::ReplicaId run);  // As the driver does it: its links are gone.
+
   gossip::LinkId accept();
   gossip::LinkId dialled(const std::string& address);
   void bytes(gossip::LinkId link, crdt::BytesView bytes);
@@ -56,8 +58,9 @@ class LonePeer {
 
  private:
   gossip::Config config_;
+  std::string name_;
   node::MemoryStore store_;
-  crdt::Repository repository_;
+  std::optional<crdt::Repository> repository_;
   std::optional<gossip::Peer> peer_;
   crdt::Instant now_{std::chrono::seconds(1'000)};
   std::uint64_t next_link_ = 1;
