@@ -124,4 +124,17 @@ WebReply ApiNetwork::perform(const node::ApiCall& call) {
   return reply;
 }
 
+void ApiNetwork::check_manners(Duration length, Verdict& verdict) const {
+  // Both sides of a cut call, and whoever takes over does not know what others have called.
+  constexpr std::uint64_t kLimitedMax = 10;
+  const Time now = scheduler_.now();
+  if (!impatient_.empty()) {
+    verdict.fail({"safety", "nobody calls before Slack allows it", impatient_, now});
+  }
+  if (limits_met_ * 10min > kLimitedMax * (10min + length)) {
+    verdict.fail({"bounds", "nodes keep to what Slack allows",
+                  std::to_string(limits_met_) + " calls were refused for that", now});
+  }
+}
+
 }  // namespace simulation

@@ -15,6 +15,7 @@
 #include "node/effects.h"
 #include "simulation/coverage.h"
 #include "simulation/dice.h"
+#include "simulation/failure.h"
 #include "simulation/plan.h"
 #include "simulation/scheduler.h"
 #include "simulation/slack_web_api.h"
@@ -51,6 +52,8 @@ class ApiNetwork {
   [[nodiscard]] std::uint64_t limits_met() const { return limits_met_; }
   // A call that Slack had told this very node to make later; empty where there was none.
   [[nodiscard]] const std::string& impatient() const { return impatient_; }
+  // Both, after a run of this length.
+  void check_manners(Duration length, Verdict& verdict) const;
 
  private:
   enum class Fate { kReached, kLimited, kFailed, kFailedDone, kLost, kLostDone, kRefused };

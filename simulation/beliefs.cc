@@ -71,7 +71,7 @@ std::string Beliefs::status_of(NodeIndex node) {
     if (reply) *said = reply->body;
   });
   static_cast<void>(pass(kAnswered));
-  return *said;
+  return said_[node] = *said;
 }
 
 std::optional<std::string> Beliefs::still(Duration time, const Look& look) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -32,6 +33,9 @@ class Beliefs {
   using Removed = std::function<bool(NodeIndex node)>;
   [[nodiscard]] std::optional<std::string> unaware_after(Duration time, const Removed& removed);
 
+  // Its status when it was last asked; empty where it never was.
+  [[nodiscard]] const std::string& said_by(NodeIndex node) { return said_[node]; }
+
  private:
   using Look = std::function<std::optional<std::string>()>;
   [[nodiscard]] std::optional<std::string> still(Duration time, const Look& look);
@@ -40,6 +44,7 @@ class Beliefs {
 
   Cluster& cluster_;
   std::function<bool(Duration time)> pass_;
+  std::map<NodeIndex, std::string> said_;
   Duration passed_{};  // Since it was made, as far as it let it.
 };
 

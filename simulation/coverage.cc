@@ -24,6 +24,8 @@ std::string_view name_of(Mark mark) {
       "a bit was flipped on the way",
       "bytes were replayed within their link",
       "a recorded link was replayed by a stranger",
+      "a member told a lie",
+      "a peer counted a liar and named it in its status",
       "bytes were held back by a cut and came later",
       "one end of a link forgot it",
       "a node crashed between two batches",

@@ -32,6 +32,8 @@ enum class Mark {
   kBitFlippedOnTheWay,
   kBytesReplayed,
   kStrangerReplayed,
+  kLieTold,
+  kLiarNamed,  // To operators, by a peer.
   kBytesHeldBack,
   kHalfOpenLink,
   kCrashBetweenBatches,

@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "crdt/check.h"
 #include "gossip/peer.h"
 
 namespace simulation {
@@ -33,7 +32,7 @@ LinkTap::Out LinkTap::bytes(bool from_dialler, crdt::BytesView bytes) {
   End& from = from_dialler ? dialler_ : accepter_;
   End& to = from_dialler ? accepter_ : dialler_;
   auto received = from.channel.receive(bytes);
-  CHECK(received);  // Both ends are honest, and so is the way to here.
+  if (!received) return {};  // It answers a handshake that was altered on its way: nothing passes.
   for (const crdt::Bytes& frame : received->frames) {
     to.waiting.push_back(pass_(from_dialler, frame));
   }

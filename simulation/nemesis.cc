@@ -181,6 +181,10 @@ void Nemesis::begin_link_fault(const Fault& fault) {
       cluster_.start(node);
       continue;
     }
+    if (fault.kind == FaultKind::kLies) {
+      cluster_.network().reset_links(node);  // Those that follow lead through Liars.
+      continue;
+    }
     if (fault.kind == FaultKind::kReplay) {
       replay(fault, node);
       continue;

@@ -20,6 +20,7 @@
 #include "gossip/link_id.h"
 #include "simulation/coverage.h"
 #include "simulation/dice.h"
+#include "simulation/link_tap.h"
 #include "simulation/plan.h"
 #include "simulation/scheduler.h"
 
@@ -49,13 +50,14 @@ class NetworkUser {
 };
 
 // Who stands between the two ends of every connection and passes on what is said, or says it in
-// other words: tests have older releases speak so. It has the keys, for links are sealed.
+// other words: liars and older releases speak so. It has the keys, for links are sealed.
 class Middle {
  public:
-  struct Out {
-    crdt::Bytes to_dialler;
-    crdt::Bytes to_accepter;
-  };
+  using Out = LinkTap::Out;
+
+  [[nodiscard]] static Out untouched(bool from_dialler, crdt::Bytes bytes) {
+    return from_dialler ? Out{{}, std::move(bytes)} : Out{std::move(bytes), {}};
+  }
 
   virtual ~Middle() = default;
   // What it says first.

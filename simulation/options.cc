@@ -23,6 +23,7 @@ const std::vector<FaultInfo> kAll{
     {FaultKind::kSlowLink, "slow-link", "links of {nodes}, or one way of one of them, take seconds",
      true},
     {FaultKind::kHalfOpen, "half-open", "{nodes} forget their connections; nobody is told", true},
+    {FaultKind::kLies, "lies", "{nodes} have the right keys and lie in their frames", false},
     {FaultKind::kReplay, "replay", "recorded bytes are sent to {nodes} again", true},
     {FaultKind::kCrash, "crash", "{nodes} crash and start again", true},
     {FaultKind::kPowerLoss, "power-loss", "{nodes} lose power and come back", true},
@@ -193,7 +194,8 @@ void draw_members(Options& options, bool exactly) {
     options.faults.erase(FaultKind::kDuringJoin);
     return;
   }
-  for (const FaultKind kind : {FaultKind::kBroken, FaultKind::kPutBack, FaultKind::kFlipStored}) {
+  for (const FaultKind kind :
+       {FaultKind::kBroken, FaultKind::kPutBack, FaultKind::kFlipStored, FaultKind::kLies}) {
     options.faults.erase(kind);
   }
   options.keep = 0us;
@@ -212,6 +214,7 @@ void add_rare_faults(Options& options) {
     if (Dice(options.seed, info_of(kind).name).chance(1, one_in)) options.faults.insert(kind);
   };
   if (options.members > 0) return add(FaultKind::kDuringJoin, 2);
+  add(FaultKind::kLies, 4);
   // After these the checkers ask for less.
   add(FaultKind::kPutBack, 10);
   add(FaultKind::kFlipStored, 10);

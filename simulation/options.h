@@ -30,6 +30,7 @@ enum class FaultKind {
   kDrips,     // Everything arrives octet by octet.
   kSlowLink,  // Seconds, not milliseconds.
   kHalfOpen,  // One end forgets its connections; the other does not know.
+  kLies,      // A member adds to its words what no honest one says (simulation/liars.h).
   kReplay,    // Recorded bytes are sent again, in the same connection and in a new one.
   // Nodes.
   kCrash,      // The process dies at some store operation; its host says so to the others.

@@ -15,6 +15,7 @@
 #include "simulation/diagram_watch.h"
 #include "simulation/equality.h"
 #include "simulation/journaled_disk.h"
+#include "simulation/liars.h"
 #include "simulation/lmdb_disk.h"
 #include "simulation/nemesis.h"
 #include "simulation/operators.h"
@@ -46,9 +47,7 @@ constexpr Duration kInspected = 6s;
 constexpr Duration kBoardsMax = 30min;
 constexpr Duration kBoardsPoll = 5s;
 constexpr Duration kBoardsRest = 1min;  // Longer than anybody waits for an answer of Slack's.
-// Both sides of a cut call, and whoever takes over does not know what others have called.
-constexpr std::uint64_t kLimitedMax = 10;
-constexpr Duration kTrafficMax = 60s;  // For the last commands to be answered after healing.
+constexpr Duration kTrafficMax = 60s;   // For the last commands to be answered after healing.
 // A link's end and second: where there are two peers, 1.25 probes and as many answers, sealed.
 constexpr std::uint64_t kQuietBytesMax = 150;
 constexpr std::uint64_t kQueueMax = 8'192;  // Of events: far above what a second brings.
@@ -71,11 +70,12 @@ class Runner {
         operators_(plan_, cluster_, scheduler_, coverage_, gatekeeper_, hooks()),
         cursors_(plan.options.seed, cluster_, archive_, nemesis_),
         beliefs_(cluster_, [this](Duration time) { return pass(time), good(); }),
+        liars_(plan, scheduler_, coverage_, verdict_),
         looks_(plan.options.seed, "looks") {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       archive_.add_node(cluster_.disk(node));
     }
-    if (settings.middle != nullptr) cluster_.network().lead_through(*settings.middle);
+    cluster_.network().lead_through(settings.middle != nullptr ? *settings.middle : liars_);
     if (settings.diagram != nullptr) watch_.emplace(*settings.diagram, cluster_);
   }
 
@@ -257,13 +257,7 @@ class Runner {
 
   // What may never happen, whatever Slack does.
   void check_calls() {
-    const std::string& early = cluster_.api().impatient();
-    if (!early.empty()) fail("safety", "nobody calls before Slack allows it", early);
-    const std::uint64_t limited = cluster_.api().limits_met();
-    if (limited * 10min > kLimitedMax * (10min + plan_.options.length)) {
-      fail("bounds", "nodes keep to what Slack allows",
-           std::to_string(limited) + " calls were refused for that");
-    }
+    cluster_.api().check_manners(plan_.options.length, verdict_);
     const std::string twice = posted_twice(cluster_.api().slack());
     if (!twice.empty() && nothing_lost()) fail("safety", "one cause posts one message", twice);
   }
@@ -320,6 +314,7 @@ class Runner {
     if (wrong && good()) {
       fail("liveness", "after healing everybody believes everybody alive", *wrong);
     }
+    for (const NodeIndex node : core()) liars_.check(cluster_.store(node), beliefs_.said_by(node));
   }
 
   // Whoever was removed while it was away hears of it.
@@ -484,6 +479,7 @@ class Runner {
   Operators operators_;
   CursorWatch cursors_;
   Beliefs beliefs_;
+  Liars liars_;
   Dice looks_;
   std::optional<DiagramWatch> watch_;
   Duration converged_after_{};

@@ -27,18 +27,14 @@ simulation::Middle::Out OldRelease::opened(std::uint64_t connection, NodeIndex d
   };
   between.tap =
       std::make_unique<simulation::LinkTap>(configs_[dialler], configs_[accepter], rng_, pass);
-  simulation::LinkTap::Out first = between.tap->start();
-  return {std::move(first.to_dialler), std::move(first.to_accepter)};
+  return between.tap->start();
 }
 
 simulation::Middle::Out OldRelease::bytes(std::uint64_t connection, bool from_dialler,
                                           crdt::Bytes bytes) {
   const auto found = between_.find(connection);
-  if (found == between_.end()) {
-    return from_dialler ? Out{{}, std::move(bytes)} : Out{std::move(bytes), {}};
-  }
-  simulation::LinkTap::Out out = found->second.tap->bytes(from_dialler, bytes);
-  return {std::move(out.to_dialler), std::move(out.to_accepter)};
+  if (found == between_.end()) return untouched(from_dialler, std::move(bytes));
+  return found->second.tap->bytes(from_dialler, bytes);
 }
 
 }  // namespace tests
