@@ -1,4 +1,5 @@
-// Bugs that other replicated maps and sets had, as regression tests: each trace is from its report.
+// Bugs that other replicated maps and sets had, as regression tests: each trace follows its report.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "crdt/add_wins_set.h"
@@ -148,6 +149,104 @@ TEST(HistoricBug, CrSqlite299DeleteBesideAnEditCommutes) {
   for (const Delta* delta : {&inserted, &cell, &removed}) d.take(*delta);
   EXPECT_EQ(c.document, d.document);
   EXPECT_FALSE(crdt::entity_exists(c.document, "t", "row"));
+}
+
+// basho/riak_kv #746: one vector stood for all values of a key, so a write that had missed one of
+// them replaced none. Two writers that took turns piled up values until nodes ran out of memory.
+TEST(HistoricBug, RiakKv746WritersThatTakeTurnsPileUpNoSiblings) {
+  CrdtPeer a(0), b(1), server(2);
+  server.take(b.write("x", "b0"));
+  for (int turn = 1; turn <= 101; ++turn) {
+    const std::string of_a = "a" + std::to_string(turn), of_b = "b" + std::to_string(turn);
+    server.take(a.write("x", of_a));
+    a.learn_from(server);
+    server.take(b.write("x", of_b));
+    b.learn_from(server);
+    ASSERT_THAT(server.values("x"), testing::UnorderedElementsAre(of_a, of_b));
+  }
+}
+
+// basho/riak_dt #99, #113: a remove that came before its add waited inside the entry, and was
+// dropped with the entry; then the add came, and stayed.
+TEST(HistoricBug, RiakDt99ARemoveThatOvertookItsAddOutlivesTheEntry) {
+  CrdtPeer a(0), b(1), c(2);
+  const Delta added = a.write("x", "1");
+  b.take(added);
+  EXPECT_EQ(c.take(b.remove("x")), Applied::kGap);
+  c.learn_from(b);
+  c.write("x", "2");
+  c.remove("x");
+  c.take(added);
+  c.learn_from(a);
+  EXPECT_EQ(c.values("x"), Values{});
+}
+
+// basho/riak_dt #53, #92, #93: two replicas agreed that an entry was removed and forgot it, while
+// a third changed it. That brought back what had been removed.
+TEST(HistoricBug, RiakDt53AnUpdateBesideAnAgreedRemoveBringsBackNothingOld) {
+  const crdt::AddWinsSet set("s");
+  CrdtPeer a(0), b(1), c(2);
+  c.take(a.edit([&](Edit& edit) { set.add(edit, "old"); }));
+  a.edit([&](Edit& edit) { set.remove(edit, "old"); });
+  b.learn_from(a);
+  a.learn_from(b);
+  c.edit([&](Edit& edit) { set.add(edit, "new"); });
+  a.learn_from(c);
+  c.learn_from(b);
+  EXPECT_EQ(set.elements(a.document), Values{"new"});
+  EXPECT_EQ(a.document, c.document);
+}
+
+// basho/riak_core #613: long vectors were pruned, so a value that had been replaced looked
+// concurrent, and came back as a sibling with every handoff.
+TEST(HistoricBug, RiakCore613AValueStaysReplacedHoweverManyWritersFollow) {
+  CrdtPeer first(0), all(1);
+  all.take(first.write("x", "first"));
+  for (int author = 2; author <= 200; ++author) {
+    CrdtPeer writer(author);
+    writer.learn_from(all);
+    all.take(writer.write("x", std::to_string(author)));
+  }
+  all.learn_from(first);
+  first.learn_from(all);
+  EXPECT_EQ(all.values("x"), Values{"200"});
+  EXPECT_EQ(all.document.context().entries().size(), 200u);
+  EXPECT_EQ(first.document, all.document);
+}
+
+// akka/akka-core #22606: a map's delta carried those of its earlier changes once more.
+TEST(HistoricBug, Akka22606ADeltaRepeatsNoEarlierOne) {
+  CrdtPeer a(0);
+  a.write("x", "1");
+  a.write("y", "2");
+  EXPECT_TRUE(a.remove("x").written.empty());
+  const Delta last = a.write("z", "3");
+  EXPECT_EQ(last.written.size(), 1u);
+  EXPECT_TRUE(last.killed.empty());
+}
+
+// vlcn-io/cr-sqlite #405: a cell took the version of its database, so whoever had written much
+// elsewhere won over changes that it had never seen.
+TEST(HistoricBug, CrSqlite405WritingMuchElsewhereWinsNoField) {
+  CrdtPeer busy(0), quiet(1);
+  for (int i = 0; i < 100; ++i) busy.write("elsewhere", "v");
+  const Delta blind = busy.write("x", "earlier");
+  EXPECT_EQ(blind.written[0].rank, CrdtPeer(2).write("x", "earlier").written[0].rank);
+  quiet.write("x", "later", 2);
+  busy.learn_from(quiet);
+  ASSERT_EQ(busy.values("x").size(), 2u);
+  EXPECT_EQ(busy.document.winner("x")->value, "later");
+}
+
+// vlcn-io/cr-sqlite #422: between equal values of equal versions, sites did not agree on whose
+// write had won.
+TEST(HistoricBug, CrSqlite422ATieHasTheSameWinnerEverywhere) {
+  CrdtPeer a(0), b(1);
+  const Delta of_a = a.write("x", "same");
+  a.take(b.write("x", "same"));
+  b.take(of_a);
+  EXPECT_EQ(a.document.winner("x")->dot, b.document.winner("x")->dot);
+  EXPECT_EQ(a.document, b.document);
 }
 
 }  // namespace
