@@ -77,13 +77,16 @@ std::string Balancer::missing() {
 
 crdt::Result<std::unique_ptr<Balancer>> Balancer::start(const std::vector<std::uint16_t>& peers,
                                                         int listening,
-                                                        const std::filesystem::path& folder) {
+                                                        const std::filesystem::path& folder,
+                                                        Channels channels) {
   const auto file = node::read_text_file(tests::source_dir() + "/node/deploy/haproxy.cfg");
   if (!file) return file.error();
   const auto ports = node::cli::free_loopback_ports(2);
   if (!ports) return ports.error();
   const std::string config = folder / "haproxy.cfg";
-  std::ofstream(config) << adapt_to_test(file->text, peers, (*ports)[0], (*ports)[1]);
+  std::string text = file->text;
+  if (channels == Channels::kScatter) replace(text, "stick on var(txn.channel)", "");
+  std::ofstream(config) << adapt_to_test(text, peers, (*ports)[0], (*ports)[1]);
   auto process =
       node::cli::ChildProcess::start({kProgram, "-db", "-f", config}, folder / "haproxy.log");
   if (!process) return process.error();

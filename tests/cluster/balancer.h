@@ -20,13 +20,16 @@ namespace tests {
 
 class Balancer {
  public:
+  enum class Channels { kStick, kScatter };  // Whether the file keeps its "stick on".
+
   // Empty where HAProxy is there.
   [[nodiscard]] static std::string missing();
 
   // Of peers by their ports for Slack's requests, which they keep; they count from 1. Those up to
   // `listening` listen already.
   [[nodiscard]] static crdt::Result<std::unique_ptr<Balancer>> start(
-      const std::vector<std::uint16_t>& peers, int listening, const std::filesystem::path& folder);
+      const std::vector<std::uint16_t>& peers, int listening, const std::filesystem::path& folder,
+      Channels channels = Channels::kStick);
 
   [[nodiscard]] std::uint16_t port() const { return port_; }
 

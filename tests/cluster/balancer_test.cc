@@ -54,7 +54,7 @@ struct Behind : testing::Test {
     for (int peer = 1; peer <= kPeers; ++peer) start(peer);
     std::vector<std::uint16_t> ports;
     for (int peer = 1; peer <= kPeers; ++peer) ports.push_back(peers_->slack_port(peer));
-    auto balancer = Balancer::start(ports, kPeers, folder_.path());
+    auto balancer = Balancer::start(ports, kPeers, folder_.path(), channels_);
     ASSERT_TRUE(balancer) << balancer.error().message;
     balancer_ = std::move(*balancer);
   }
@@ -86,6 +86,29 @@ struct Behind : testing::Test {
     return answer ? std::string(answer->header("x-muster-peer")) : answer.error().message;
   }
 
+  void expect_each_task_once_everywhere(int typed) {
+    const auto pause = [](std::chrono::milliseconds time) {
+      std::this_thread::sleep_for(time);  // Between two looks, not instead of one.
+      return true;
+    };
+    const auto settled = peers_->settle(pause, tests::Process::kPatience);
+    ASSERT_TRUE(settled) << settled.error().message;
+    for (int peer = 1; peer <= kPeers; ++peer) {
+      std::string list;
+      for (int number = 0; number < typed; ++number) {
+        if (number % kTasksPerChannel == 0) {
+          const tests::Said said{.text = "list all", .channel = channel_of(number)};
+          const auto answer = peers_->send(
+              peer, node::cli::signed_call(tests::slash(said), peers_->signing_secret()));
+          ASSERT_TRUE(answer) << answer.error().message;
+          list = answer->body;
+        }
+        EXPECT_EQ(tests::count_of(list, task_of(number)), 1) << task_of(number) << " on " << peer;
+      }
+    }
+  }
+
+  Balancer::Channels channels_ = Balancer::Channels::kStick;
   tests::TemporaryFolder folder_;
   std::unique_ptr<DemoCluster> peers_;
   std::unique_ptr<Balancer> balancer_;
@@ -294,25 +317,22 @@ TEST_F(Behind, NoRequestFailsAndNothingIsLostWhilePeersAreRestartedKilledAndStop
       load.typed(), together, all, rolling, balancer_->redispatched() - before, load.repeated());
   EXPECT_THAT(load.failed(), IsEmpty());
   EXPECT_LE(load.repeated() * 100, load.typed()) << "HAProxy should have tried another peer";
-  const auto pause = [](std::chrono::milliseconds time) {
-    std::this_thread::sleep_for(time);  // Between two looks, not instead of one.
-    return true;
-  };
-  const auto settled = peers_->settle(pause, tests::Process::kPatience);
-  ASSERT_TRUE(settled) << settled.error().message;
-  for (int peer = 1; peer <= kPeers; ++peer) {
-    std::string list;
-    for (int number = 0; number < load.typed(); ++number) {
-      if (number % kTasksPerChannel == 0) {
-        const tests::Said said{.text = "list all", .channel = channel_of(number)};
-        const auto answer = peers_->send(
-            peer, node::cli::signed_call(tests::slash(said), peers_->signing_secret()));
-        ASSERT_TRUE(answer) << answer.error().message;
-        list = answer->body;
-      }
-      EXPECT_EQ(tests::count_of(list, task_of(number)), 1) << task_of(number) << " on " << peer;
-    }
-  }
+  expect_each_task_once_everywhere(load.typed());
+}
+
+// That a channel stays on one peer is a hint: nothing builds on it.
+struct BehindWithoutHint : Behind {
+  BehindWithoutHint() { channels_ = Balancer::Channels::kScatter; }
+};
+
+TEST_F(BehindWithoutHint, NothingIsLostOrDoubledWhereAChannelsRequestsGoToAllPeers) {
+  Load load(*balancer_, peers_->signing_secret());
+  ASSERT_TRUE(load.go_on_for(200));
+  load.finish();
+  const auto [together, all] = load.answered();
+  EXPECT_LT(together * 2, all) << "channels stay on one peer all the same";
+  EXPECT_THAT(load.failed(), IsEmpty());
+  expect_each_task_once_everywhere(load.typed());
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <chrono>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
@@ -93,6 +94,20 @@ TEST_F(BackupTest, AStoppedPeersFolderIsBackedUpAsWell) {
   ASSERT_TRUE(made) << made.error().message;
   EXPECT_FALSE(made->live);
   EXPECT_EQ(made->rows, rows.size());
+}
+
+TEST_F(BackupTest, IsWrittenNoFasterThanItsRate) {
+  constexpr std::uint64_t kMebibyte = 1 << 20;  // It waits after each: the rest goes at once.
+  DiskStore store(path("a"));
+  fill(store, 91, 15'000);
+  node::NewFile file;
+  ASSERT_TRUE(file.open(path("b")));
+  const auto began = std::chrono::steady_clock::now();
+  const auto made = node::write_backup(file, {path("a"), 4 * kMebibyte}, tests::ignore_progress);
+  const auto took = std::chrono::steady_clock::now() - began;
+  ASSERT_TRUE(made) << made.error().message;
+  ASSERT_GT(made->bytes, kMebibyte * 5 / 4);
+  EXPECT_GE(took, std::chrono::milliseconds(250));
 }
 
 // Each recorded one holds two tasks, as the last program whose stores had that format stored them.
