@@ -61,21 +61,13 @@ int restore(const RestoreOptions& options) {
   if (!file) return failed(file.error(), kUnusable);
   const auto place = enter_place(options.place);
   if (!place) return failed(place.error(), kUnusable);
-  std::error_code ignored;
-  const std::string beside = place->data_dir + "/config.json";
-  if (options.place.config.empty() && std::filesystem::exists(beside, ignored)) {
-    return failed(crdt::Error(place->data_dir +
-                              " holds a peer's configuration, and its store lies "
-                              "elsewhere: restore with --config " +
-                              beside),
-                  kUnusable);
-  }
   std::set<gossip::VerifyKey> operators;
   if (!place->membership_file.empty()) {
     auto membership = load_membership(place->membership_file, place->cluster);
     if (!membership) return failed(membership.error(), kUnusable);
     operators = std::move(membership->operators);
   }
+  std::error_code ignored;
   const bool occupied = std::filesystem::exists(place->data_dir + "/data.mdb", ignored);
   const std::string node = options.node.empty() ? place->node : options.node;
   const auto report = [&] {

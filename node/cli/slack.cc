@@ -85,11 +85,13 @@ crdt::Result<Prepared> prepare(SlackOptions& options) {
   if (options.command.user_name.empty()) options.command.user_name = options.command.user_id;
   if (options.command.trigger_id.empty()) options.command.trigger_id = fresh_trigger_id();
   HttpCall call = signed_call(options.command, *secret);
+  call.headers.emplace_back("X-Muster-Balanced", "1");  // Or a peer that declines says 200.
   if (url->target != "/") call.target = url->target;
   return Prepared{std::move(*url), std::move(call)};
 }
 
 std::string hint(const HttpAnswer& answer) {
+  if (answer.status == 503) return ": try another peer";
   if (answer.status != 401) return "";
   // Only admin addresses answer with JSON then.
   if (answer.body.starts_with('{')) return ": that is its admin address; --url takes slack.listen";

@@ -57,7 +57,8 @@ TEST(RosterCluster, PeersJoinByTokenDrainAndAreRemovedWhileItRuns) {
     EXPECT_TRUE(cluster.eventually([&] { return cluster.linked(name) == 2; })) << name;
   }
   EXPECT_TRUE(cluster.eventually([&] { return cluster.get("d", "/readyz") == "removed\n"; }));
-  EXPECT_THAT(cluster.say("d", "add too late"), HasSubstr("was removed from its cluster"));
+  EXPECT_THAT(cluster.say("d", "add too late"), AllOf(HasSubstr("was removed from its cluster"),
+                                                      HasSubstr("muster: the peer answered 503")));
 
   // It stays out, whoever restarts.
   ASSERT_TRUE(cluster.serve("d"));
@@ -280,6 +281,13 @@ TEST(RosterCluster, APeerThatIsAwayIsRemovedOnlyByForceWhichSaysWhatMayBeLost) {
   EXPECT_EQ(forced.code, 0) << forced.output;
   EXPECT_THAT(forced.output, HasSubstr("may be nowhere else"));
   EXPECT_EQ(cluster.peers("a")["peers"][1]["state"], "removed");
+}
+
+TEST(RosterCluster, APeersFolderThatIsTakenForItsDataDirLeadsToItsConfiguration) {
+  RosterCluster cluster;
+  const Ran asked = cluster.muster({"status", "--data", cluster.dir("a")});
+  EXPECT_EQ(asked.code, 2);
+  EXPECT_THAT(asked.output, HasSubstr("use --config " + cluster.dir("a") + "/config.json"));
 }
 
 }  // namespace
