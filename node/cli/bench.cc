@@ -159,7 +159,8 @@ JSON
   repair   {channels, store_mib, restart_s, fill_s, live_p99_alone_ms, live_p99_during_ms,
            live_at_once, own_cores, rss_anon_mib, rss_anon_filled_mib, empty_octets,
            cursor_same_octets, cursor_differ_octets, bare_same_octets, bare_differ_octets,
-           differing_octets, bare_differing_octets, limit_*};
+           differing_octets, bare_differing_octets, limit_*,
+           other_disk: {fill_s, live_p99_alone_ms, live_p99_during_ms, in_memory} or null};
            octets are sealed, both ways, from the start of two peers until they are equal, the least
            of three times;
            empty_octets is that of two empty ones, differing_octets what the changes alone take,
@@ -190,6 +191,11 @@ void add_replication(CLI::App& bench, Action& action) {
   command->add_option("--serf", to.serf, "the serf program; default: the one on PATH")
       ->check(CLI::ExistingFile);
   command->add_flag("!--no-serf", to.beside_serf, "without serf beside it");
+  command
+      ->add_option("--other-disk", to.other_disk,
+                   "a folder there: new peers are also filled without sharing a disk")
+      ->check(CLI::ExistingDirectory)
+      ->needs("--channels");
   command->add_option("--dir", to.dir, "where the folders of the run are made; default: /tmp");
   command->add_flag("--keep", to.keep, "leave those folders there");
   command->footer(kReplicationFooter);

@@ -8,8 +8,10 @@
 
 #include "gossip/peer.h"
 #include "node/cli/bench_cluster.h"
+#include "node/cli/bench_disk.h"
 #include "node/cli/bench_latency.h"
 #include "node/cli/bench_live.h"
+#include "node/cli/bench_scratch.h"
 #include "node/cli/bench_store.h"
 #include "node/cli/bench_system.h"
 #include "node/cli/slack_request.h"
@@ -40,7 +42,7 @@ class Repair {
   crdt::Result<RepairFigures> measure() {
     figures_.channels = options_.channels;
     for (const auto part : {&Repair::compare_empty, &Repair::fill, &Repair::restart,
-                            &Repair::fill_peers, &Repair::compare}) {
+                            &Repair::fill_peers, &Repair::compare, &Repair::fill_peers_apart}) {
       if (const auto done = (this->*part)(); !done) return done.error();
     }
     return figures_;
@@ -50,17 +52,13 @@ class Repair {
   crdt::Result<void> compare_empty();
   crdt::Result<void> fill();
   crdt::Result<void> restart();
+  crdt::Result<void> fill_peers_apart();
   crdt::Result<void> fill_peers();
   crdt::Result<void> compare();
 
-  struct Filled {
-    double took_s = 0;
-    double live_p99_alone_ms = 0;
-    double live_p99_during_ms = 0;
-  };
-
   crdt::Result<void> begin(const char* folder);
-  crdt::Result<Filled> fill_peer(const std::string& number);
+  crdt::Result<FillFigures> fill_peer(const std::filesystem::path& store);
+  crdt::Result<FillFigures> fill_peers_in(const std::filesystem::path& folder);
   crdt::Result<double> first_answer();
   crdt::Result<double> octets_sent();
   crdt::Result<double> octets_until_equal();
@@ -169,11 +167,17 @@ crdt::Result<void> Repair::restart() {
 
 // Each peer has a core of its own, as on a machine of its own: the kernel lets one wait for a core
 // that the other one keeps busy while another core is idle.
-crdt::Result<Repair::Filled> Repair::fill_peer(const std::string& number) {
+crdt::Result<FillFigures> Repair::fill_peer(const std::filesystem::path& store) {
   cluster_->kill(2);
-  std::error_code none;
-  // Not removed: the disk would be busy with that.
-  std::filesystem::rename(cluster_->store_of(2), cluster_->store_of(2) += "-" + number, none);
+  if (const auto made = make_dir(store); !made) return made.error();
+  std::error_code error;
+  // The link alone: the disk would be busy with removing the last store.
+  std::filesystem::remove(cluster_->store_of(2), error);
+  std::filesystem::create_directory_symlink(std::filesystem::absolute(store), cluster_->store_of(2),
+                                            error);
+  if (error) {
+    return crdt::Error("cannot give the new peer " + store.string() + ": " + error.message());
+  }
   figures_.own_cores = run_on_core(cluster_->pid_of(1), 0);
   auto alone = LiveTraffic::start(*cluster_, 1, live_sent_);
   if (!alone) return alone.error();
@@ -201,26 +205,43 @@ crdt::Result<Repair::Filled> Repair::fill_peer(const std::string& number) {
   if (!during) return during.error();
   live_sent_ = (*live)->sent();
   figures_.live_at_once = (*live)->at_once();
-  return Filled{took.count(), before->p99_ms, during->p99_ms};
+  return FillFigures{took.count(), before->p99_ms, during->p99_ms};
 }
 
 // A disk that is busy for others keeps a few requests waiting, which is a p99 of few seconds: so
 // the middle of several fills.
-crdt::Result<void> Repair::fill_peers() {
+crdt::Result<FillFigures> Repair::fill_peers_in(const std::filesystem::path& folder) {
   std::vector<double> took, alone, during;
   for (std::uint64_t i = 1; i <= kFills; ++i) {
     const std::string number = std::to_string(i);
     progress_.part("filling empty peer " + number + " of " + std::to_string(kFills) +
                    ", documents");
-    const auto filled = fill_peer(number);
+    const auto filled = fill_peer(folder / ("filled-" + number));
     if (!filled) return filled.error();
     took.push_back(filled->took_s);
     alone.push_back(filled->live_p99_alone_ms);
     during.push_back(filled->live_p99_during_ms);
   }
-  figures_.fill_s = median(took);
-  figures_.live_p99_alone_ms = median(alone);
-  figures_.live_p99_during_ms = median(during);
+  return FillFigures{median(took), median(alone), median(during), is_in_memory(folder)};
+}
+
+// On one disk each sync of the first peer waits for what the second one is writing.
+crdt::Result<void> Repair::fill_peers_apart() {
+  if (options_.other_disk.empty()) return {};
+  const auto folder = ScratchFolder::make_anywhere(options_.other_disk, false);
+  if (!folder) return folder.error();
+  if (const auto started = cluster_->start(1); !started) return started;
+  const auto filled = fill_peers_in((*folder)->path());
+  kill_both();
+  if (!filled) return filled.error();
+  figures_.other_disk = *filled;
+  return {};
+}
+
+crdt::Result<void> Repair::fill_peers() {
+  const auto filled = fill_peers_in(options_.folder);
+  if (!filled) return filled.error();
+  figures_.fill = *filled;
   figures_.rss_anon_mib = rss_anon_mib(cluster_->pid_of(1)).value_or(0);
   figures_.rss_anon_filled_mib = rss_anon_mib(cluster_->pid_of(2)).value_or(0);
   return {};

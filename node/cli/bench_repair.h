@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <optional>
+#include <string>
 
 #include "crdt/result.h"
 #include "node/cli/bench_progress.h"
@@ -20,6 +21,7 @@ struct BenchRepairOptions {
   std::filesystem::path folder;
   std::filesystem::path binary;
   std::uint64_t channels = 100'000;
+  std::string other_disk;  // As in BenchReplicationOptions.
 };
 
 [[nodiscard]] crdt::Result<RepairFigures> bench_repair(const BenchRepairOptions& options,

@@ -314,7 +314,8 @@ crdt::Result<void> Run::beside() {
 
 crdt::Result<void> Run::repair() {
   if (options_.channels == 0) return {};
-  const auto repaired = bench_repair({folder_, kBinary, options_.channels}, progress_);
+  const auto repaired =
+      bench_repair({folder_, kBinary, options_.channels, options_.other_disk}, progress_);
   if (!repaired) return repaired.error();
   figures_.repair = *repaired;
   return {};

@@ -21,6 +21,7 @@ struct BenchReplicationOptions {
   std::uint64_t peers = 3;
   std::uint64_t writes = 100;
   double idle_seconds = 20;  // 0 leaves the idle peers out.
+  std::string other_disk;    // A folder where new peers are filled as well; empty: nowhere.
   std::string dir;           // Where the folder of a run is made; empty: where temporary files go.
   bool keep = false;
   std::string serf;  // Its program; empty: the one on PATH.

@@ -41,15 +41,23 @@ OrderedJson object(const IdleFigures& idle) {
           {"cpu_percent", rounded(idle.cpu_percent)}};
 }
 
+OrderedJson object(const FillFigures& fill) {
+  return {{"fill_s", rounded(fill.took_s)},
+          {"live_p99_alone_ms", rounded(fill.live_p99_alone_ms)},
+          {"live_p99_during_ms", rounded(fill.live_p99_during_ms)},
+          {"in_memory", fill.in_memory}};
+}
+
 OrderedJson object(const RepairFigures& repair) {
   return {{"channels", repair.channels},
           {"store_mib", rounded(repair.store_mib)},
           {"restart_s", rounded(repair.restart_s)},
           {"limit_restart_s", kRestartSecondsMax},
-          {"fill_s", rounded(repair.fill_s)},
+          {"fill_s", rounded(repair.fill.took_s)},
           {"limit_fill_s", kFillSecondsMax},
-          {"live_p99_alone_ms", rounded(repair.live_p99_alone_ms)},
-          {"live_p99_during_ms", rounded(repair.live_p99_during_ms)},
+          {"live_p99_alone_ms", rounded(repair.fill.live_p99_alone_ms)},
+          {"live_p99_during_ms", rounded(repair.fill.live_p99_during_ms)},
+          {"other_disk", repair.other_disk ? object(*repair.other_disk) : OrderedJson()},
           {"live_at_once", repair.live_at_once},
           {"own_cores", repair.own_cores},
           {"limit_live_p99_factor", kLiveFactorMax},
@@ -172,21 +180,30 @@ void add_octets(Table& table, const RepairFigures& repair) {
          repair.bare_same_octets, kBareDigestMax);
 }
 
+void add_fill(Table& table, const char* label, const FillFigures& fill,
+              const RepairFigures& repair) {
+  table.row(
+      label, format("%.2f s", fill.took_s),
+      held(fill.took_s, kFillSecondsMax, "%.0f s") + "; under 200 commands/s, the middle of three");
+  table.row("live p99 alone", format("%.2f ms", fill.live_p99_alone_ms),
+            repair.own_cores && repair.live_at_once
+                ? "each peer on a core of its own"
+                : "peers and this program wait for cores; with two of them, root need not");
+  const double factor = fill.live_p99_during_ms / fill.live_p99_alone_ms;
+  table.row("  while it is filled", format("%.2f ms", fill.live_p99_during_ms),
+            format("%.1f times, ", factor) + held(factor, kLiveFactorMax, "%.0f"));
+}
+
 void add_repair(Table& table, const RepairFigures& repair) {
   table.line("repair: " + std::to_string(repair.channels) + " channels" +
              format(", a store of %.0f MiB", repair.store_mib));
   table.row("kill -9 to first answer", format("%.3f s", repair.restart_s),
             held(repair.restart_s, kRestartSecondsMax, "%.1f s") + "; process start included");
-  table.row("new peer filled", format("%.2f s", repair.fill_s),
-            held(repair.fill_s, kFillSecondsMax, "%.0f s") +
-                "; under 200 commands/s, the middle of three");
-  table.row("live p99 alone", format("%.2f ms", repair.live_p99_alone_ms),
-            repair.own_cores && repair.live_at_once
-                ? "each peer on a core of its own"
-                : "peers and this program wait for cores; with two of them, root need not");
-  const double factor = repair.live_p99_during_ms / repair.live_p99_alone_ms;
-  table.row("  while it is filled", format("%.2f ms", repair.live_p99_during_ms),
-            format("%.1f times, ", factor) + held(factor, kLiveFactorMax, "%.0f"));
+  add_fill(table, "new peer filled", repair.fill, repair);
+  if (const auto& apart = repair.other_disk) {
+    add_fill(table, apart->in_memory ? "filled into memory" : "filled on another disk", *apart,
+             repair);
+  }
   table.row("anonymous memory", format("%.1f MiB", repair.rss_anon_mib),
             held(repair.rss_anon_mib, kRssMibMax, "%.0f"));
   table.row("  of the filled peer", format("%.1f MiB", repair.rss_anon_filled_mib),

@@ -55,15 +55,21 @@ struct SerfFigures {
   std::optional<IdleFigures> idle;
 };
 
+struct FillFigures {
+  double took_s = 0;  // From the start of an empty peer until it holds all.
+  double live_p99_alone_ms = 0;
+  double live_p99_during_ms = 0;  // While it is filled.
+  bool in_memory = false;         // Its store was: that takes less time than a disk.
+};
+
 struct RepairFigures {
   std::uint64_t channels = 0;
   double store_mib = 0;
   double restart_s = 0;  // From the start of a process that was killed until its first answer.
-  double fill_s = 0;     // From the start of an empty peer until it holds all.
-  double live_p99_alone_ms = 0;
-  double live_p99_during_ms = 0;  // While it is filled.
-  bool live_at_once = false;      // Whoever measured it waited for no core,
-  bool own_cores = false;         // and each peer had one to itself.
+  FillFigures fill;      // Both stores on one disk.
+  std::optional<FillFigures> other_disk;
+  bool live_at_once = false;  // Whoever measured it waited for no core,
+  bool own_cores = false;     // and each peer had one to itself.
   double rss_anon_mib = 0;
   double rss_anon_filled_mib = 0;  // Of the peer that was filled.
   // From the start of two peers until they are equal, both ways.

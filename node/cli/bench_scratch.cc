@@ -38,8 +38,8 @@ void sweep(const std::filesystem::path& in) {
 
 }  // namespace
 
-crdt::Result<std::unique_ptr<ScratchFolder>> ScratchFolder::make(const std::string& base,
-                                                                 bool keep) {
+crdt::Result<std::unique_ptr<ScratchFolder>> ScratchFolder::make_anywhere(const std::string& base,
+                                                                          bool keep) {
   std::error_code error;
   std::filesystem::path in = base;
   if (in.empty()) in = std::filesystem::temp_directory_path(error);
@@ -50,9 +50,14 @@ crdt::Result<std::unique_ptr<ScratchFolder>> ScratchFolder::make(const std::stri
   if (error || ::mkdtemp(path.data()) == nullptr) {
     return crdt::Error("cannot make a folder in " + in.string());
   }
-  std::unique_ptr<ScratchFolder> folder(new ScratchFolder(path, keep));
-  if (!is_in_memory(folder->path())) return folder;
-  return crdt::Error(in.string() +
+  return std::unique_ptr<ScratchFolder>(new ScratchFolder(path, keep));
+}
+
+crdt::Result<std::unique_ptr<ScratchFolder>> ScratchFolder::make(const std::string& base,
+                                                                 bool keep) {
+  auto folder = make_anywhere(base, keep);
+  if (!folder || !is_in_memory((*folder)->path())) return folder;
+  return crdt::Error((*folder)->path().parent_path().string() +
                      " is in memory, where nothing is durable; name a folder on a disk: --dir");
 }
 

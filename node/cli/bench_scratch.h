@@ -17,6 +17,9 @@ class ScratchFolder {
   // In `base`, or where temporary files go; `keep` leaves it there.
   [[nodiscard]] static crdt::Result<std::unique_ptr<ScratchFolder>> make(const std::string& base,
                                                                          bool keep);
+  // The same, be it in memory.
+  [[nodiscard]] static crdt::Result<std::unique_ptr<ScratchFolder>> make_anywhere(
+      const std::string& base, bool keep);
   ~ScratchFolder();
   ScratchFolder(const ScratchFolder&) = delete;
   ScratchFolder& operator=(const ScratchFolder&) = delete;

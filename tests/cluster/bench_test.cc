@@ -39,8 +39,10 @@ json measured(std::vector<std::string> arguments) {
 }
 
 TEST(BenchReplication, EveryFigureOfThreePeersIsThere) {
-  const json figures = measured(
-      {"--peers", "3", "--writes", "5", "--idle-seconds", "0", "--no-serf", "--channels", "50"});
+  const TemporaryFolder other;
+  const json figures =
+      measured({"--peers", "3", "--writes", "5", "--idle-seconds", "0", "--no-serf", "--channels",
+                "50", "--other-disk", other.path().string()});
   if (figures.is_null()) GTEST_SKIP() << "there is no disk beneath the temporary folder";
   ASSERT_TRUE(figures.is_object());
   EXPECT_EQ(figures["peers"], 3);
@@ -63,6 +65,8 @@ TEST(BenchReplication, EveryFigureOfThreePeersIsThere) {
                            "differing_octets", "bare_differing_octets", "bare_differ_octets"}) {
     EXPECT_GT(repair[name], 0) << name;
   }
+  EXPECT_GT(repair["other_disk"]["live_p99_during_ms"], 0);
+  EXPECT_TRUE(std::filesystem::is_empty(other.path()));
 }
 
 TEST(BenchReplication, ASerfThatIsNoneIsSaidInPlainWords) {
