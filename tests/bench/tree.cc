@@ -23,26 +23,27 @@ class Grove : public test::Mesh {
   void run() {
     heading("");
     std::printf("%zu peers\n", size());
-    report("seconds from the start until all have heard of all", until_quiet(), "60");
-    report("links a peer, most", most_links(), "8");
-    report("payload copies a peer and change", copies({}), "1.1");
-    report("octets a peer and second, idle", octets_a_second(10s), "400");
+    report("seconds from the start until all have heard of all", until_quiet(), 60);
+    report("links a peer, most", most_links(), 8);
+    report("payload copies a peer and change", copies({}), 1.1);
+    report("octets a peer and second, idle", octets_a_second(10s), 400);
     std::set<std::size_t> dead;
     while (dead.size() < size() * 3 / 10) dead.insert(1 + rng().below(size() - 1));
     for (const std::size_t node : dead) isolate(node);
-    report("30 % die: seconds until a change is with all others", until_with_all(dead), "2");
+    report("30 % die: seconds until a change is with all others", until_with_all(dead), 2);
     pass(20s);
-    report("copies a peer, 20 s later", copies(dead), "1.1");
+    report("copies a peer, 20 s later", copies(dead), 1.1);
     heal();
-    report("they are back: seconds until all are equal", until_equal(), "5");
+    report("they are back: seconds until all are equal", until_equal(), 5);
     std::printf("  %-56s %8.1f\n", "CPU seconds, all of it",
                 std::chrono::duration<double>(bench::thread_time()).count());
   }
 
  private:
   static void heading(const char* text) { bench::heading(text); }
-  static void report(const char* what, double value, const char* limit) {
-    std::printf("  %-56s %8.2f  (at most %s)\n", what, value, limit);
+  static void report(const char* what, double value, double limit) {
+    std::printf("  %-56s %8.2f  at most %g: %s\n", what, value, limit,
+                value <= limit ? "met" : "MISSED");
     std::fflush(stdout);
   }
 

@@ -19,6 +19,8 @@ Mesh::Mesh(std::size_t nodes, std::uint64_t seed, const Configure& configure)
     : rng_(seed_of(seed)) {
   std::vector<gossip::PrivateKey> keys;
   for (std::size_t i = 0; i < nodes; ++i) keys.push_back(gossip::draw_private_key(rng_));
+  std::vector<gossip::PublicKey> shown;
+  for (const gossip::PrivateKey& key : keys) shown.push_back(public_key_of(key));
   for (std::size_t i = 0; i < nodes; ++i) {
     auto node = std::make_unique<Node>();
     node->index = i;
@@ -27,7 +29,7 @@ Mesh::Mesh(std::size_t nodes, std::uint64_t seed, const Configure& configure)
     for (std::size_t j = 0; j < nodes; ++j) {
       if (j == i) continue;
       node->config.peers.push_back(
-          {std::string(1, static_cast<char>('a' + j)), std::to_string(j), public_key_of(keys[j])});
+          {std::string(1, static_cast<char>('a' + j)), std::to_string(j), shown[j]});
     }
     configure(i, node->config);
     nodes_.push_back(std::move(node));
@@ -272,8 +274,9 @@ std::vector<gossip::PeerStatus> Mesh::status(std::size_t index) {
 void Mesh::cut(std::size_t a, std::size_t b) {
   cuts_.insert(std::minmax(a, b));
   std::vector<End> closing;
-  for (const auto& [end, other] : ends_) {
-    if (std::minmax(end.first, other.first) == std::minmax(a, b)) closing.push_back(end);
+  const auto [low, high] = std::minmax(a, b);
+  for (auto at = ends_.lower_bound({low, {}}); at != ends_.end() && at->first.first == low; ++at) {
+    if (at->second.first == high) closing.push_back(at->first);
   }
   for (const End& end : closing) {
     const auto found = ends_.find(end);
