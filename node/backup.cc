@@ -110,6 +110,7 @@ crdt::Result<BackupReport> write_backup(NewFile& file, const BackupOptions& opti
   auto header = header_of(snapshot, txn);
   if (!header) return header.error();
   report.header = *header;
+  report.catching_up = txn.get(crdt::keyspace::catching_up()).has_value();
   report.live = snapshot.live();
   BackupWriter writer(file);
   if (const auto begun = writer.begin(*header); !begun) return begun.error();

@@ -41,6 +41,7 @@ struct BackupReport {
   std::uint64_t bytes = 0;
   std::uint64_t damaged = 0;  // Rows with a wrong checksum: copied as they are.
   bool live = false;          // The peer was running.
+  bool catching_up = false;   // Its store was: the copy may be far older than its date.
 };
 
 // REQUIRES an open file, and finishes it.

@@ -36,6 +36,7 @@ void print(const BackupReport& report, const BackupOptions& options) {
                                         {"peer", header.node},
                                         {"made_at", header.made_at},
                                         {"running", report.live},
+                                        {"catching_up", report.catching_up},
                                         {"documents", header.digest.documents},
                                         {"records", header.digest.records},
                                         {"log_head", header.head},
@@ -72,6 +73,11 @@ int backup(const BackupOptions& options) {
   }();
   if (!report) return failed(report.error());
   print(*report, options);
+  if (report->catching_up) {
+    return failed(
+        crdt::Error("this peer is still catching up with the others, so the backup may lack much: "
+                    "keep your older ones, and back up another peer"));
+  }
   if (report->damaged == 0) return kDone;
   const bool one = report->damaged == 1;
   return failed(crdt::Error(
@@ -94,6 +100,7 @@ void add_backup(CLI::App& app, Action& action) {
   command->footer(
       "All that the peer has acknowledged before this begins is in it; what comes later is not.\n"
       "Node key, secrets and configuration are not: without them nobody can pose as this peer.\n"
+      "Of a store that is catching up or damaged the file is made, and the exit code is 1.\n"
       "\nExample:\n  muster backup --config /var/lib/muster/config.json --to /backup/a-monday");
   command->callback([options, &action] { action = [options] { return backup(*options); }; });
 }

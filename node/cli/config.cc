@@ -56,6 +56,7 @@ int show(const ConfigOptions& options, const AdminClient& client,
     std::cerr << "in conflict with " << text_of(rival["value"]) << ", set by "
               << escape_control(rival.value("set_by", "")) << "; set it again to settle it\n";
   }
+  print_wait(wait, options.wait, std::cerr);
   return wait_outcome(wait, options.wait);
 }
 

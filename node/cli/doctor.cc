@@ -268,7 +268,8 @@ class Examination {
     const auto store = StoreReader::open(data_dir_);
     if (!store) {
       find("bad-store", store.error().message,
-           "the peer's log says whether it starts with it; where this is about permissions, see "
+           "where it is damaged, start the peer: one that has others puts it aside and is filled "
+           "by them, a lone one needs muster restore; where this is about permissions, see "
            "that the folder and all in it belong to the peer's user (chown -R), and look as that "
            "user or with sudo");
     } else if (config_) {

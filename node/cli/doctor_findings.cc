@@ -193,11 +193,13 @@ void judge_member(const Json& status, std::vector<Finding>& findings) {
                         "let it run and be linked with a peer that holds it; the first whole "
                         "session ends it"});
   } else if (state == "removed") {
-    findings.push_back({"removed",
-                        "an operator removed this peer from its cluster, for ever: nobody links "
-                        "with it, and it answers no Slack request",
-                        "stop it. For this machine to come back: muster invite at another peer, "
-                        "then muster join here, into an empty folder"});
+    findings.push_back(
+        {"removed",
+         "an operator removed this peer from its cluster, for ever: nobody links "
+         "with it, and it answers no Slack request",
+         "stop it. What it alone took is saved by muster export here and muster "
+         "import at another peer. For this machine to come back: muster invite at another peer, "
+         "then muster join here, into an empty folder"});
   } else if (text(status, "not_ready") == "draining") {
     findings.push_back({"stopping", "this peer was told to stop and drains first",
                         "nothing: it ends by itself (drain_ms)", false});

@@ -175,7 +175,9 @@ crdt::Result<void> refuse_loss(const PeersOptions& options, const Json& peers, c
       asked ? may_be_lost_of_asked(peers, peer.value("name", "")) : may_be_lost(peer);
   if (loss.empty()) return {};
   if (options.force) {
-    std::cerr << escape_control(loss) << "\n";
+    std::cerr
+        << escape_control(loss) << "\n"
+        << "while its folder is there, muster export of it and muster import here save that\n";
     return {};
   }
   const bool linked = peer["link"] == "linked";

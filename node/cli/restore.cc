@@ -50,7 +50,8 @@ void print(const RestoreReport& report, const std::string& dir, const RestoreOpt
       << ": it catches up with the others first, then it serves\n"
       << "  2. if this copy is all there is, start it once, as the user whose folder that is, "
       << "with:\n     muster serve --config " << config << " --accept-restored\n"
-      << "     then remove and revoke anew whom you removed and revoked since the backup\n"
+      << "  3. it knows whom you removed and revoked since the backup once it meets a peer that\n"
+      << "     does: keep removed peers off until then, and where none is left, do it anew\n"
       << "its own operator.token and reader.token are new ones: copies of the old ones open "
       << "nothing; those of muster admins grant count again once it serves\n";
 }

@@ -155,7 +155,9 @@ TEST(Backup, ExportsAndImportsAreReadableAndUndoNothing) {
   ASSERT_TRUE(cluster.peers().start(1));
   ASSERT_EQ(cluster.settle(), "");
   EXPECT_EQ(cluster.hash_of(1), hash);
-  run_muster({"config", "set", "greeting", "hello", "--config", config, "--wait", "all"});
+  EXPECT_THAT(
+      run_muster({"config", "set", "greeting", "hello", "--config", config, "--wait", "all"}),
+      HasSubstr("durable on"));
   EXPECT_THAT(run_muster({"config", "get", "greeting", "--config", other}), HasSubstr("hello"));
 }
 
@@ -182,6 +184,9 @@ TEST(Backup, ARestoredPeerWithoutOthersServesWhenItIsToldTo) {
   EXPECT_THAT(run_muster({"restore", dir + "/b", "--data", dir}, 2),
               HasSubstr("holds a peer's configuration, and its store lies elsewhere"));
   run_muster({"restore", dir + "/b", "--config", dir + "/config.json"});
+  EXPECT_THAT(run_muster({"backup", "--config", dir + "/config.json", "--to", dir + "/c"}, 1),
+              HasSubstr("still catching up"))
+      << "or it would take the place of a good one";
   EXPECT_THAT(serve(""), AllOf(HasSubstr("serves nothing before it has caught up with another one"),
                                HasSubstr("start it once with --accept-restored")));
   EXPECT_THAT(serve("--accept-restored"), HasSubstr("serving at once, as --accept-restored says"));
