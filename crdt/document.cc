@@ -349,14 +349,13 @@ Applied Document::apply(const Delta& delta, Touched* touched) {
 }
 
 Fragment Document::fragment(const VersionVector& asker) const {
-  Fragment fragment{asker, context_, {}, {}};
-  for (const Dot& dot : dots()) {
-    if (asker.covers(dot)) {
-      fragment.kept.push_back(dot);
-    } else {
-      fragment.fresh.push_back(leaf_at(dot));
-    }
+  Fragment fragment{asker, context_, {}, dots()};
+  const auto is_fresh = [&](const Dot& dot) { return !asker.covers(dot); };
+  fragment.fresh.reserve(std::ranges::count_if(fragment.kept, is_fresh));
+  for (const Dot& dot : fragment.kept) {
+    if (is_fresh(dot)) fragment.fresh.push_back(leaf_at(dot));
   }
+  std::erase_if(fragment.kept, is_fresh);
   return fragment;
 }
 
@@ -365,11 +364,13 @@ std::optional<Delta> Document::brought_by(const Fragment& fragment) const {
   Delta brought{context_, fragment.context.ahead_of(context_), {}, {}};
   if (planted(Bug::kIntervalFromAsker)) brought.after = fragment.asker;
   for (const Dot& dot : dots()) {
-    const bool alive = !fragment.context.covers(dot) || holds(fragment.fresh, dot) ||
+    const bool alive = !fragment.context.covers(dot) ||
                        std::binary_search(fragment.kept.begin(), fragment.kept.end(), dot) ||
+                       holds(fragment.fresh, dot) ||
                        (planted(Bug::kRiakDt82) && holds_path(fragment.fresh, leaf_at(dot).path));
     if (!alive) brought.killed.push_back(dot);
   }
+  brought.written.reserve(fragment.fresh.size());
   for (const Leaf& leaf : fragment.fresh) {
     if (planted(Bug::kRiakDt90) && ends_with_event_of(brought.written, leaf)) continue;
     if (!context_.covers(leaf.dot)) brought.written.push_back(leaf);

@@ -207,5 +207,6 @@ foreach(source ${bench_sources})
   add_executable(bench_${name} ${source})
   target_link_libraries(bench_${name} PRIVATE node test_support test_places)
 endforeach()
+use_jemalloc(bench_documents)  # As muster does: a fifth of a join is the allocator's.
 # Runs the program itself, and two others of these.
 add_dependencies(bench_replication muster bench_wire bench_documents)
