@@ -9,6 +9,8 @@ install(FILES ${deploy}/muster.default DESTINATION /etc/default RENAME muster)
 install(FILES README.md ARCHITECTURE.md CONTRIBUTING.md LICENSE ${deploy}/debian/copyright
         DESTINATION share/doc/muster)
 install(FILES node/README.md DESTINATION share/doc/muster/node)
+install(FILES tests/README.md DESTINATION share/doc/muster/tests)
+install(FILES tests/bench/README.md DESTINATION share/doc/muster/tests/bench)
 install(FILES simulation/README.md simulation/planted-bug.png
         DESTINATION share/doc/muster/simulation)
 install(FILES ${deploy}/haproxy.cfg ${deploy}/kubernetes.yaml
