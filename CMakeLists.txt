@@ -39,7 +39,7 @@ elseif(MUSTER_SANITIZE)
   message(FATAL_ERROR "MUSTER_SANITIZE is '${MUSTER_SANITIZE}'; it can be empty, address or thread")
 endif()
 
-# Bugs put in on purpose, for muster-sim to find (crdt/planted.h). Never in what is installed.
+# Bugs put in on purpose, for muster-sim to find (crdt/base/planted.h). Never in what is installed.
 option(MUSTER_PLANTED "let muster-sim switch planted bugs on" OFF)
 if(MUSTER_PLANTED)
   add_compile_definitions(MUSTER_PLANTED)
@@ -74,10 +74,32 @@ pkg_check_modules(SECCOMP REQUIRED IMPORTED_TARGET libseccomp)
 
 include_directories(${CMAKE_CURRENT_SOURCE_DIR})
 
-# A library of `sources`. Further arguments are what it links, and passes on to whoever links it.
+# Sets `variable` to the C++ sources in the given folders and their subfolders.
+function(muster_sources variable)
+  list(TRANSFORM ARGN APPEND /*.cc)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${ARGN})
+  set(${variable} ${sources} PARENT_SCOPE)
+endfunction()
+
+# In a unity build, compiles each folder of `target` as one file. Unlike batches of a fixed size,
+# these groups do not change when a file is added to another folder, so ccache keeps its results.
+function(muster_group_by_folder target)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
+  get_target_property(sources ${target} SOURCES)
+  foreach(source ${sources})
+    get_filename_component(path ${source} ABSOLUTE)
+    file(RELATIVE_PATH path ${CMAKE_SOURCE_DIR} ${path})
+    get_filename_component(folder ${path} DIRECTORY)
+    string(MAKE_C_IDENTIFIER ${folder} group)
+    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
+  endforeach()
+endfunction()
+
+# A static library of `sources`. Further arguments are its public dependencies.
 function(muster_library name sources)
   add_library(${name} STATIC ${sources})
   target_link_libraries(${name} PUBLIC ${ARGN})
+  muster_group_by_folder(${name})
 endfunction()
 
 # Compiles every Cap'n Proto schema of `folder` into `target`; "<folder>/<schema>.h" is the header.
@@ -94,41 +116,31 @@ function(muster_schemas target folder)
   target_link_libraries(${target} PUBLIC CapnProto::capnp)
 endfunction()
 
-file(GLOB_RECURSE crdt_sources CONFIGURE_DEPENDS crdt/*.cc)
+muster_sources(crdt_sources crdt)
 muster_library(crdt "${crdt_sources}" Boost::headers PkgConfig::SODIUM)
-muster_schemas(crdt crdt)
+muster_schemas(crdt crdt/codec)
 
-file(GLOB_RECURSE gossip_sources CONFIGURE_DEPENDS gossip/*.cc)
+muster_sources(gossip_sources gossip)
 muster_library(gossip "${gossip_sources}" crdt)
-muster_schemas(gossip gossip)
+muster_schemas(gossip gossip/protocol)
 
-file(GLOB_RECURSE slack_sources CONFIGURE_DEPENDS slack/*.cc)
+muster_sources(slack_sources slack)
 muster_library(slack "${slack_sources}" crdt OpenSSL::Crypto nlohmann_json::nlohmann_json)
 
-# The pure composition and the store in memory, apart from the I/O shells, so that whoever drives it
-# by hand links nothing else of node. tests/tidy_test.cc knows the pure ones among them.
-file(GLOB replica_sources CONFIGURE_DEPENDS node/replica*.cc node/admin_*.cc node/event.cc
-                                            node/effects.cc
-                                            node/driver.cc node/memory_store.cc node/journal.cc
-                                            node/journal_rows.cc node/memtable.cc node/write_behind.cc)
+# The replica and the engine that drives it, without sockets or files.
+muster_sources(replica_sources node/core node/state node/admin node/replica node/engine)
 muster_library(replica "${replica_sources}" gossip slack absl::btree absl::flat_hash_set)
 
-# The store on a disk, for the simulator as well.
-file(GLOB lmdb_sources CONFIGURE_DEPENDS node/lmdb_*.cc node/journal_file.cc node/dir_lock.cc
-                                         node/create_dir.cc node/sync_folder.cc node/entropy.cc)
-muster_library(lmdb_store "${lmdb_sources}" replica PkgConfig::LMDB)
+# The store on disk and the operating system wrappers. The simulator links them too.
+muster_sources(lmdb_sources node/os node/disk)
+muster_library(lmdb_store "${lmdb_sources}" replica PkgConfig::LMDB PkgConfig::SECCOMP
+               spdlog::spdlog Threads::Threads)
 
-# The pretend Slack: pure, and apart from the simulator, so that `muster demo` has it, too.
-file(GLOB pretend_slack_sources CONFIGURE_DEPENDS simulation/slack_*.cc)
-muster_library(pretend_slack "${pretend_slack_sources}" slack)
-
-file(GLOB_RECURSE node_sources CONFIGURE_DEPENDS node/*.cc)
+muster_sources(node_sources node)
 list(REMOVE_ITEM node_sources ${replica_sources} ${lmdb_sources}
                               ${CMAKE_CURRENT_SOURCE_DIR}/node/main.cc)
-muster_library(node "${node_sources}" replica lmdb_store pretend_slack spdlog::spdlog
-               nlohmann_json::nlohmann_json CLI11::CLI11 OpenSSL::SSL PkgConfig::EDIT
-               PkgConfig::SECCOMP Threads::Threads)
-set_source_files_properties(node/asio_impl.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+muster_library(node "${node_sources}" lmdb_store CLI11::CLI11 OpenSSL::SSL PkgConfig::EDIT)
+set_source_files_properties(node/net/asio_impl.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Asio and Beast are compiled once, in one file of node; every user must see the same definitions.
 target_compile_definitions(node PUBLIC BOOST_ASIO_SEPARATE_COMPILATION
                                        BOOST_BEAST_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED)
@@ -145,20 +157,21 @@ target_link_libraries(muster PRIVATE node)
 use_jemalloc(muster)
 
 # Apart, for tests of gossip: whoever links the simulator gets its stand-ins for libsodium's work.
-muster_library(link_tap simulation/link_tap.cc gossip)
+muster_library(link_tap simulation/cluster/link_tap.cc gossip)
 
-file(GLOB simulation_sources CONFIGURE_DEPENDS simulation/*.cc)
-list(REMOVE_ITEM simulation_sources ${pretend_slack_sources}
-                                    ${CMAKE_CURRENT_SOURCE_DIR}/simulation/link_tap.cc
-                                    ${CMAKE_CURRENT_SOURCE_DIR}/simulation/main.cc)
-muster_library(simulation "${simulation_sources}" replica lmdb_store pretend_slack link_tap
+muster_sources(simulation_sources simulation)
+muster_sources(maelstrom_sources simulation/maelstrom)
+list(REMOVE_ITEM simulation_sources ${maelstrom_sources}
+                                    ${CMAKE_CURRENT_SOURCE_DIR}/simulation/cluster/link_tap.cc
+                                    ${CMAKE_CURRENT_SOURCE_DIR}/simulation/cli/main.cc)
+muster_library(simulation "${simulation_sources}" replica lmdb_store link_tap
                nlohmann_json::nlohmann_json)
 
-add_executable(muster-sim simulation/main.cc)
+add_executable(muster-sim simulation/cli/main.cc)
 target_link_libraries(muster-sim PRIVATE simulation CLI11::CLI11)
 use_jemalloc(muster-sim)
 # A seed means something only together with the commit: asked for in every build, and compiled
-# again only where it changed (simulation/commit.h).
+# again only where it changed (simulation/cli/commit.h).
 set(commit_cc ${CMAKE_CURRENT_BINARY_DIR}/commit.cc)
 file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/commit.cmake @ONLY CONTENT [=[
 execute_process(COMMAND git -C "@CMAKE_CURRENT_SOURCE_DIR@" describe --always --dirty --exclude=*
@@ -167,7 +180,7 @@ if(NOT commit)
   set(commit unknown)
 endif()
 file(CONFIGURE OUTPUT "@commit_cc@" CONTENT
-     "#include \"simulation/commit.h\"\n\nconst char* const simulation::kCommit = \"${commit}\";\n")
+     "#include \"simulation/cli/commit.h\"\n\nconst char* const simulation::kCommit = \"${commit}\";\n")
 ]=])
 add_custom_target(commit COMMAND ${CMAKE_COMMAND} -P ${CMAKE_CURRENT_BINARY_DIR}/commit.cmake
                   BYPRODUCTS ${commit_cc} VERBATIM)
@@ -175,7 +188,6 @@ target_sources(muster-sim PRIVATE ${commit_cc})
 set_source_files_properties(${commit_cc} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 add_dependencies(muster-sim commit)
 
-file(GLOB maelstrom_sources CONFIGURE_DEPENDS simulation/maelstrom/*.cc)
 list(REMOVE_ITEM maelstrom_sources ${CMAKE_CURRENT_SOURCE_DIR}/simulation/maelstrom/main.cc)
 muster_library(maelstrom "${maelstrom_sources}" replica nlohmann_json::nlohmann_json)
 add_executable(muster-maelstrom simulation/maelstrom/main.cc)
@@ -238,7 +250,7 @@ list(TRANSFORM sources REPLACE "/[^/]+$" "" OUTPUT_VARIABLE tidy_folders)
 list(REMOVE_DUPLICATES tidy_folders)
 foreach(folder ${tidy_folders})
   file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${folder}/*.cc)
-  list(REMOVE_ITEM sources node/asio_impl.cc)
+  list(REMOVE_ITEM sources node/net/asio_impl.cc)
   set(folder_headers ${headers})
   list(FILTER folder_headers INCLUDE REGEX "^${folder}/")
   list(TRANSFORM sources REPLACE "(.+)" "#include \"\\1\"  // NOLINT(bugprone-suspicious-include)\n"

@@ -19,7 +19,7 @@ if(MUSTER_FUZZ)
     add_executable(fuzz_${name} EXCLUDE_FROM_ALL ${source})
     target_link_libraries(fuzz_${name} PRIVATE replica -fsanitize=fuzzer)
   endforeach()
-  target_sources(fuzz_peer PRIVATE support/hostile_peer.cc)
+  target_sources(fuzz_peer PRIVATE support/gossip/hostile_peer.cc)
   target_sources(fuzz_content PRIVATE support/replica_cluster.cc support/store_view.cc)
   foreach(name backup config http)
     target_link_libraries(fuzz_${name} PRIVATE node)
@@ -97,6 +97,7 @@ add_custom_target(fast_tests)  # What the sanitizer runs build.
 
 function(muster_test_program program)
   add_executable(${program} ${ARGN})
+  muster_group_by_folder(${program})
   target_link_libraries(${program} PRIVATE GTest::gmock GTest::gtest_main rapidcheck rapidcheck_gtest)
   target_link_libraries(${program} PRIVATE test_places)
 endfunction()
@@ -184,7 +185,7 @@ if(TARGET package_files)
 endif()
 
 # Style needs no library, so that it can be asked while a library does not compile.
-muster_test_program(tidy_test tidy_test.cc support/source_text.cc)
+muster_test_program(tidy_test tidy_test.cc support/folder_rules.cc support/source_text.cc)
 add_dependencies(fast_tests tidy_test)
 muster_entries(tidy_test tidy suite "${fast_properties}")
 

@@ -13,11 +13,13 @@
 #include <functional>
 #include <iostream>
 #include <iterator>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "tests/support/folder_rules.h"
 #include "tests/support/places.h"
 #include "tests/support/source_text.h"
 
@@ -32,46 +34,21 @@ using tests::code_of;
 using tests::Function;
 using tests::functions_of;
 using tests::included_by;
+using tests::is_listed;
+using tests::is_pure;
 using tests::lines_of;
+using tests::may_include;
 using tests::mentions;
 using tests::SourceFile;
 
 constexpr std::size_t kColumnsMax = 100;       // Two files side by side on one screen.
 constexpr std::size_t kFileLinesMax = 500;     // What one can hold; about 120 is the aim.
 constexpr std::size_t kFunctionLinesMax = 70;  // One screen; about 35 is the aim.
+constexpr std::size_t kFolderFilesMax = 32;    // A listing that fits on one screen.
 constexpr std::size_t kBeastFilesMax = 4;      // Each costs seconds to compile.
 
 const std::vector<std::string> kFolders = {"crdt", "gossip",     "slack",
                                            "node", "simulation", "tests"};
-
-// The composition inside node that is as pure as the folders below it.
-const std::vector<std::string> kReplica = {"node/replica", "node/admin_", "node/event.",
-                                           "node/effects."};
-
-struct Direction {
-  std::vector<std::string> from;  // Path prefixes; the first Direction that fits a file holds.
-  std::vector<std::string> to;    // Path prefixes it may include.
-};
-
-const std::vector<Direction> kDirections = {
-    {{"crdt/"}, {"crdt/"}},
-    {{"gossip/"}, {"crdt/", "gossip/"}},
-    {{"slack/"}, {"crdt/", "slack/"}},
-    {kReplica,
-     {"crdt/", "gossip/", "slack/", "node/replica", "node/admin_", "node/event.", "node/effects.",
-      "node/store.h"}},
-    {{"node/cli/demo"}, {"crdt/", "gossip/", "slack/", "node/", "simulation/slack_"}},
-    {{"node/"}, {"crdt/", "gossip/", "slack/", "node/"}},
-    {{"simulation/slack_"}, {"crdt/", "slack/", "simulation/slack_"}},
-    {{"simulation/link_tap."}, {"crdt/", "gossip/", "simulation/link_tap."}},
-    {{"simulation/lmdb_disk."},
-     {"crdt/", "simulation/", "node/lmdb_store.h", "node/journal_file.h", "node/write_behind.h"}},
-    {{"simulation/"},
-     {"crdt/", "gossip/", "slack/", "simulation/", "node/replica", "node/admin_", "node/event.",
-      "node/effects.", "node/write_behind.", "node/journal_rows.", "node/store.h",
-      "node/driver.h"}},
-    {{"tests/"}, {"crdt/", "gossip/", "slack/", "node/", "simulation/", "tests/"}},
-};
 
 struct Ban {
   std::string name;
@@ -85,8 +62,8 @@ const std::vector<Ban> kPureBans = {
     {"boost/beast", kEffects},
     {"lmdb.h", "read and write through crdt::Transaction"},
     {"spdlog", "return a notice; the driver logs it"},
-    {"::now(", "take the time as an argument (crdt/instant.h)"},
-    {"time(nullptr)", "take the time as an argument (crdt/instant.h)"},
+    {"::now(", "take the time as an argument (crdt/base/instant.h)"},
+    {"time(nullptr)", "take the time as an argument (crdt/base/instant.h)"},
     {"random_device", "draw from the crdt::Rng that was handed in"},
     {"mt19937", "draw from the crdt::Rng that was handed in"},
     {"std::uniform_", "use crdt::Rng::below, which is the same on every library"},
@@ -105,7 +82,7 @@ const std::vector<Ban> kPureBans = {
     {"sleep_until", "ask for a wake-up (Effects::wake_at)"},
     {"usleep", "ask for a wake-up (Effects::wake_at)"},
     {"getenv", "take the setting as an argument"},
-    {"throw", "return crdt::Error in a crdt::Result, or CHECK", "crdt/result.h"},
+    {"throw", "return crdt::Error in a crdt::Result, or CHECK", "crdt/base/result.h"},
     {"ifstream", kEffects},
     {"ofstream", kEffects},
     {"fstream", kEffects},
@@ -113,18 +90,8 @@ const std::vector<Ban> kPureBans = {
     {"std::filesystem", kEffects},
     {"iostream", "return a notice; the driver logs it"},
     {"printf", "return a notice; the driver logs it"},
-    {"fprintf", "return a notice; the driver logs it", "crdt/check.cc"},
+    {"fprintf", "return a notice; the driver logs it", "crdt/base/check.cc"},
 };
-
-bool starts_with_any(std::string_view path, const std::vector<std::string>& prefixes) {
-  return std::any_of(prefixes.begin(), prefixes.end(),
-                     [&](const std::string& prefix) { return path.starts_with(prefix); });
-}
-
-bool is_pure(std::string_view path) {
-  return starts_with_any(path, {"crdt/", "gossip/", "slack/", "simulation/slack_"}) ||
-         starts_with_any(path, kReplica);
-}
 
 std::string finding(const SourceFile& file, std::size_t line, const std::string& what) {
   return file.path + ":" + std::to_string(line) + ": " + what;
@@ -134,9 +101,9 @@ std::string finding(const SourceFile& file, std::size_t line, const std::string&
 
 Findings wrong_directions(const SourceFile& file) {
   Findings found;
-  const auto direction =
-      std::find_if(kDirections.begin(), kDirections.end(),
-                   [&](const Direction& d) { return starts_with_any(file.path, d.from); });
+  if (!is_listed(file.path)) {
+    return {finding(file, 1, "unknown folder; add it to tests/support/folder_rules.cc")};
+  }
   std::size_t number = 0;
   for (const std::string& line : lines_of(file.text)) {
     ++number;
@@ -146,10 +113,9 @@ Findings wrong_directions(const SourceFile& file) {
     });
     if (!ours && line.starts_with("#include \"")) {
       found.push_back(finding(file, number, "\"" + target + "\" is not a path from the root"));
-    } else if (ours && !starts_with_any(target, direction->to)) {
-      found.push_back(
-          finding(file, number,
-                  "must not include " + target + "; ARCHITECTURE.md says who may include whom"));
+    } else if (ours && !may_include(file.path, target)) {
+      found.push_back(finding(
+          file, number, "must not include " + target + "; see tests/support/folder_rules.cc"));
     }
   }
   return found;
@@ -267,6 +233,16 @@ Findings beast_users(const std::vector<SourceFile>& files) {
   return found;
 }
 
+Findings crowded_folders(const std::vector<SourceFile>& files) {
+  std::map<std::string, std::size_t> counts;
+  for (const SourceFile& file : files) ++counts[fs::path(file.path).parent_path()];
+  Findings found;
+  for (const auto& [folder, count] : counts) {
+    if (count > kFolderFilesMax) found.push_back(folder + ": too many files; split the folder");
+  }
+  return found;
+}
+
 Findings misplaced(const std::string& path) {
   static const std::set<std::string> kCode = {".h",   ".hh",  ".hpp", ".c",  ".cc",
                                               ".cpp", ".cxx", ".py",  ".js", ".capnp"};
@@ -336,6 +312,7 @@ TEST(Tidy, EveryHeaderSaysWhatItIsAndIsReadOnce) { print(over_tree(missing_head)
 TEST(Tidy, LinesAreShortWithoutTabsAndWithoutPromises) { print(over_tree(wrong_lines)); }
 TEST(Tidy, FilesAndFunctionsCanBeHeldWhole) { print(over_tree(too_long)); }
 TEST(Tidy, WhatIsBroughtInByNameIsUsed) { print(over_tree(unused_usings)); }
+TEST(Tidy, FoldersAreSmall) { print(crowded_folders(tree())); }
 TEST(Tidy, BeastStaysInAFewFiles) { print(beast_users(tree())); }
 
 TEST(Tidy, CodeLiesInTheSixFolders) {
@@ -361,33 +338,52 @@ TEST(Tidy, SizesArePrinted) {
 // --- Each rule catches what it is for ------------------------------------------------------------
 
 TEST(TidyRule, CatchesAnIncludeAgainstTheDirection) {
-  const std::string gossip = "#include \"gossip/peer.h\"\n";
-  EXPECT_THAT(wrong_directions({"crdt/dot.h", gossip}), ElementsAre(HasSubstr("crdt/dot.h:1:")));
-  EXPECT_THAT(wrong_directions({"slack/request.cc", gossip}), testing::SizeIs(1));
-  EXPECT_THAT(wrong_directions({"gossip/peer.cc", "#include <slack/request.h>\n"}),
+  const std::string gossip = "#include \"gossip/peer/peer.h\"\n";
+  EXPECT_THAT(wrong_directions({"crdt/document/dot.h", gossip}),
+              ElementsAre(HasSubstr("crdt/document/dot.h:1:")));
+  EXPECT_THAT(wrong_directions({"slack/inbound/request.cc", gossip}), testing::SizeIs(1));
+  EXPECT_THAT(wrong_directions({"gossip/peer/peer.cc", "#include <slack/inbound/request.h>\n"}),
               testing::SizeIs(1));
-  EXPECT_THAT(wrong_directions({"node/replica.h", gossip}), IsEmpty());
-  EXPECT_THAT(wrong_directions({"node/replica.h", "\n#include \"node/driver.h\"\n"}),
-              ElementsAre(HasSubstr("node/replica.h:2:")));
-  EXPECT_THAT(wrong_directions({"node/main.cc", "#include \"simulation/cluster.h\"\n"}),
+  EXPECT_THAT(wrong_directions({"node/replica/replica.h", gossip}), IsEmpty());
+  EXPECT_THAT(wrong_directions({"node/replica/replica.h", "\n#include \"node/engine/driver.h\"\n"}),
+              ElementsAre(HasSubstr("node/replica/replica.h:2:")));
+  EXPECT_THAT(wrong_directions({"node/main.cc", "#include \"simulation/cluster/cluster.h\"\n"}),
               testing::SizeIs(1));
-  EXPECT_THAT(wrong_directions({"simulation/cluster.h", "#include \"node/lmdb_store.h\"\n"}),
-              testing::SizeIs(1));
-  EXPECT_THAT(wrong_directions({"tests/node/x_test.cc", "#include \"node/lmdb_store.h\"\n"}),
+  EXPECT_THAT(
+      wrong_directions({"simulation/cluster/cluster.h", "#include \"node/disk/lmdb_store.h\"\n"}),
+      testing::SizeIs(1));
+  EXPECT_THAT(wrong_directions({"tests/node/x_test.cc", "#include \"node/disk/lmdb_store.h\"\n"}),
               IsEmpty());
   EXPECT_THAT(wrong_directions({"crdt/dot.cc", "#include \"dot.h\"\n"}),
               ElementsAre(HasSubstr("not a path from the root")));
 }
 
+TEST(TidyRule, OrdersSubfoldersAndKeepsFeaturesApart) {
+  EXPECT_TRUE(may_include("crdt/codec/a.cc", "crdt/base/b.h"));
+  EXPECT_FALSE(may_include("crdt/base/a.cc", "crdt/codec/b.h"));
+  EXPECT_TRUE(may_include("slack/poll/a.cc", "slack/feature/b.h"));
+  EXPECT_TRUE(may_include("slack/features.cc", "slack/poll/a.h"));
+  EXPECT_FALSE(may_include("slack/poll/a.cc", "slack/incident/b.h"));
+  EXPECT_FALSE(may_include("slack/feature/b.h", "slack/poll/a.h"));
+  EXPECT_THAT(wrong_directions({"node/new/a.cc", ""}), ElementsAre(HasSubstr("unknown folder")));
+}
+
+TEST(TidyRule, CatchesACrowdedFolder) {
+  std::vector<SourceFile> files(kFolderFilesMax, {"crdt/base/a.cc", ""});
+  EXPECT_THAT(crowded_folders(files), IsEmpty());
+  files.push_back(files.front());
+  EXPECT_THAT(crowded_folders(files), ElementsAre(HasSubstr("crdt/base")));
+}
+
 TEST(TidyRule, CatchesEveryBannedNameAndSaysWhatToUseInstead) {
   for (const Ban& ban : kPureBans) {
-    EXPECT_THAT(banned_names({"gossip/peer.cc", "auto x = " + ban.name + ";\n"}),
+    EXPECT_THAT(banned_names({"gossip/peer/peer.cc", "auto x = " + ban.name + ";\n"}),
                 Contains(AllOf(HasSubstr(ban.name), HasSubstr(ban.instead))));
     EXPECT_THAT(banned_names({"node/main.cc", ban.name + ";\n"}), IsEmpty());
     EXPECT_THAT(banned_names({ban.except, ban.name + ";\n"}), IsEmpty());
   }
   EXPECT_THAT(banned_names({"crdt/dot.cc", "#include \"lmdb.h\"\n"}), testing::SizeIs(1));
-  EXPECT_THAT(banned_names({"node/replica_links.cc", "std::thread t;"}), testing::SizeIs(1));
+  EXPECT_THAT(banned_names({"node/replica/links.cc", "std::thread t;"}), testing::SizeIs(1));
 }
 
 TEST(TidyRule, ReadsNeitherCommentsNorLiteralsNorPartsOfWords) {
@@ -400,9 +396,9 @@ TEST(TidyRule, ReadsNeitherCommentsNorLiteralsNorPartsOfWords) {
 }
 
 TEST(TidyRule, CatchesAHeaderWithoutHeadOrPragma) {
-  EXPECT_THAT(missing_head({"crdt/dot.h", "#pragma once\n"}), testing::SizeIs(1));
-  EXPECT_THAT(missing_head({"crdt/dot.h", "// Dot: #pragma once\n"}), testing::SizeIs(1));
-  EXPECT_THAT(missing_head({"crdt/dot.h", "// Dot: a name.\n#pragma once\n"}), IsEmpty());
+  EXPECT_THAT(missing_head({"crdt/document/dot.h", "#pragma once\n"}), testing::SizeIs(1));
+  EXPECT_THAT(missing_head({"crdt/document/dot.h", "// Dot: #pragma once\n"}), testing::SizeIs(1));
+  EXPECT_THAT(missing_head({"crdt/document/dot.h", "// Dot: a name.\n#pragma once\n"}), IsEmpty());
 }
 
 TEST(TidyRule, CatchesLongLinesTabsAndPromises) {
@@ -465,7 +461,7 @@ TEST(TidyRule, CatchesBeastInAHeaderAndInAFifthFile) {
 TEST(TidyRule, CatchesCodeOutsideTheSixFolders) {
   EXPECT_THAT(misplaced("tools/gen.py"), testing::SizeIs(1));
   EXPECT_THAT(misplaced("main.cc"), testing::SizeIs(1));
-  EXPECT_THAT(misplaced("crdt/dot.h"), IsEmpty());
+  EXPECT_THAT(misplaced("crdt/document/dot.h"), IsEmpty());
   EXPECT_THAT(misplaced("README.md"), IsEmpty());
 }
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "crdt/result.h"
+#include "crdt/base/result.h"
 
 namespace simulation::maelstrom {
 

@@ -7,9 +7,9 @@
 #include <set>
 #include <utility>
 
-#include "crdt/bytes.h"
-#include "crdt/check.h"
-#include "crdt/seed.h"
+#include "crdt/base/bytes.h"
+#include "crdt/base/check.h"
+#include "crdt/base/seed.h"
 
 namespace simulation::maelstrom {
 namespace {

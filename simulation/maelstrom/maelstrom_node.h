@@ -16,11 +16,11 @@
 #include <utility>
 #include <vector>
 
-#include "crdt/instant.h"
-#include "crdt/repository.h"
-#include "crdt/rng.h"
-#include "gossip/peer.h"
-#include "node/store.h"
+#include "crdt/base/instant.h"
+#include "crdt/base/rng.h"
+#include "crdt/repository/repository.h"
+#include "gossip/peer/peer.h"
+#include "node/core/store.h"
 #include "simulation/maelstrom/envelope.h"
 #include "simulation/maelstrom/service.h"
 #include "simulation/maelstrom/streams.h"

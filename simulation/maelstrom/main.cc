@@ -19,9 +19,9 @@
 #include <string>
 #include <vector>
 
-#include "crdt/check.h"
+#include "crdt/base/check.h"
+#include "simulation/disk/memory_disk.h"
 #include "simulation/maelstrom/maelstrom_node.h"
-#include "simulation/memory_disk.h"
 
 namespace {
 

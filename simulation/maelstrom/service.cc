@@ -1,8 +1,8 @@
 #include "simulation/maelstrom/service.h"
 
-#include "crdt/add_wins_set.h"
-#include "crdt/check.h"
-#include "crdt/counter.h"
+#include "crdt/base/check.h"
+#include "crdt/types/add_wins_set.h"
+#include "crdt/types/counter.h"
 
 namespace simulation::maelstrom {
 namespace {

@@ -15,8 +15,8 @@
 #include <utility>
 #include <vector>
 
-#include "crdt/edit.h"
-#include "crdt/repository.h"
+#include "crdt/document/edit.h"
+#include "crdt/repository/repository.h"
 #include "simulation/maelstrom/envelope.h"
 
 namespace simulation::maelstrom {

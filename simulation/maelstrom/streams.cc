@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "crdt/check.h"
+#include "crdt/base/check.h"
 
 namespace simulation::maelstrom {
 

@@ -21,9 +21,9 @@
 #include <utility>
 #include <vector>
 
-#include "crdt/bytes.h"
-#include "crdt/instant.h"
-#include "gossip/link_id.h"
+#include "crdt/base/bytes.h"
+#include "crdt/base/instant.h"
+#include "gossip/protocol/link_id.h"
 #include "simulation/maelstrom/envelope.h"
 
 namespace simulation::maelstrom {

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "crdt/handled_set.h"
-#include "crdt/mv_register.h"
-#include "crdt/path.h"
-#include "slack/field_write.h"
-#include "slack/utf8.h"
+#include "crdt/document/path.h"
+#include "crdt/types/handled_set.h"
+#include "crdt/types/mv_register.h"
+#include "slack/feature/field_write.h"
+#include "slack/text/utf8.h"
 
 namespace slack::persona {
 namespace {

@@ -19,10 +19,10 @@
 #include <string_view>
 #include <vector>
 
-#include "crdt/document.h"
-#include "crdt/edit.h"
-#include "crdt/instant.h"
-#include "crdt/result.h"
+#include "crdt/base/instant.h"
+#include "crdt/base/result.h"
+#include "crdt/document/document.h"
+#include "crdt/document/edit.h"
 
 namespace slack::persona {
 

@@ -1,10 +1,10 @@
 // Documents: applying a delta, joining two copies of a channel, what a stored channel takes
-#include "crdt/codec.h"
-#include "crdt/edit.h"
-#include "crdt/handled_set.h"
-#include "node/cli/bench_channel.h"
-#include "slack/incident/purge.h"
-#include "slack/incident/tasks.h"
+#include "crdt/codec/codec.h"
+#include "crdt/document/edit.h"
+#include "crdt/types/handled_set.h"
+#include "node/cli/bench/load/channel.h"
+#include "slack/incident/model/purge.h"
+#include "slack/incident/model/tasks.h"
 #include "tests/bench/stopwatch.h"
 
 namespace {

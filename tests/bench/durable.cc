@@ -7,19 +7,19 @@
 #include <memory>
 #include <vector>
 
-#include "crdt/check.h"
-#include "gossip/noise_keys.h"
-#include "node/cli/bench_scratch.h"
-#include "node/cli/bench_signed.h"
-#include "node/clock.h"
-#include "node/driver.h"
-#include "node/entropy.h"
-#include "node/http_head.h"
-#include "node/http_parser.h"
-#include "node/journal_file.h"
-#include "node/lmdb_store.h"
-#include "node/write_behind.h"
-#include "slack/request.h"
+#include "crdt/base/check.h"
+#include "gossip/crypto/noise_keys.h"
+#include "node/cli/bench/load/scratch.h"
+#include "node/cli/bench/load/signed.h"
+#include "node/disk/journal_file.h"
+#include "node/disk/lmdb_store.h"
+#include "node/engine/driver.h"
+#include "node/engine/write_behind.h"
+#include "node/net/http_head.h"
+#include "node/net/http_parser.h"
+#include "node/os/clock.h"
+#include "node/os/entropy.h"
+#include "slack/inbound/request.h"
 #include "tests/bench/stopwatch.h"
 
 namespace {

@@ -5,17 +5,17 @@
 #include <memory>
 #include <vector>
 
-#include "crdt/codec.h"
-#include "crdt/handled_set.h"
-#include "gossip/noise_keys.h"
-#include "node/cli/bench_channel.h"
-#include "node/cli/bench_signed.h"
-#include "node/clock.h"
-#include "node/entropy.h"
-#include "node/http_head.h"
-#include "node/http_parser.h"
-#include "node/replica.h"
-#include "slack/request.h"
+#include "crdt/codec/codec.h"
+#include "crdt/types/handled_set.h"
+#include "gossip/crypto/noise_keys.h"
+#include "node/cli/bench/load/channel.h"
+#include "node/cli/bench/load/signed.h"
+#include "node/net/http_head.h"
+#include "node/net/http_parser.h"
+#include "node/os/clock.h"
+#include "node/os/entropy.h"
+#include "node/replica/replica.h"
+#include "slack/inbound/request.h"
 #include "tests/bench/stopwatch.h"
 
 namespace {

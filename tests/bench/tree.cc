@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "tests/bench/stopwatch.h"
-#include "tests/support/mesh.h"
+#include "tests/support/gossip/mesh.h"
 
 namespace {
 

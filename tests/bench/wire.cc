@@ -1,12 +1,12 @@
 // Wire: what one change of a channel takes between peers, against what it cannot do without
 #include <algorithm>
 
-#include "crdt/codec.h"
-#include "crdt/compact_delta.h"
-#include "gossip/link_cipher.h"
-#include "gossip/wire.h"
-#include "node/cli/bench_channel.h"
-#include "node/replica_records.h"
+#include "crdt/codec/codec.h"
+#include "crdt/codec/compact_delta.h"
+#include "gossip/crypto/link_cipher.h"
+#include "gossip/protocol/wire.h"
+#include "node/cli/bench/load/channel.h"
+#include "node/state/records.h"
 #include "tests/bench/stopwatch.h"
 #include "tests/support/replica_cluster.h"
 
@@ -16,7 +16,7 @@ using node::cli::Channel;
 
 constexpr std::uint64_t kTasks = 16;
 
-// Of each part of a frame: its length, its kind and the tag (gossip/secure_channel.h).
+// Of each part of a frame: its length, its kind and the tag (gossip/crypto/secure_channel.h).
 constexpr double kSealOctets = 2 + 1 + gossip::kTagBytes;
 
 double octets(const crdt::Bytes& bytes) { return static_cast<double>(bytes.size()); }
@@ -109,7 +109,8 @@ void status_change() {
              "Yjs 26, Loro 84, Automerge 129 (without request, author, handled mark)");
   bench::row("frame and seal around it", around(key, late, 1'000'000), "octets", 26,
              "as the millionth row of its log");
-  bench::row("as it would be stored", octets(crdt::encode(late)), "octets", 0, "crdt/codec.h");
+  bench::row("as it would be stored", octets(crdt::encode(late)), "octets", 0,
+             "crdt/codec/codec.h");
 }
 
 void costs() {
@@ -134,7 +135,8 @@ void costs() {
   const auto stored = [&](std::uint64_t i) {
     bench::keep(crdt::encode(changes[i % changes.size()].deltas.front().delta));
   };
-  bench::row("encode its stored form", bench::microseconds_of(stored), "us", 0, "crdt/codec.h");
+  bench::row("encode its stored form", bench::microseconds_of(stored), "us", 0,
+             "crdt/codec/codec.h");
   crdt::HeardNames heard;
   crdt::ToldNames anew;
   push(0);

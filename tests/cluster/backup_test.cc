@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <thread>
 
-#include "node/text_file.h"
+#include "node/os/text_file.h"
 #include "tests/cluster/cluster.h"
 #include "tests/support/places.h"
 

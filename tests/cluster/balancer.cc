@@ -7,10 +7,10 @@
 #include <thread>
 #include <vector>
 
-#include "crdt/check.h"
-#include "node/cli/loopback_port.h"
-#include "node/http_client.h"
-#include "node/text_file.h"
+#include "crdt/base/check.h"
+#include "node/cli/harness/loopback_port.h"
+#include "node/net/http_client.h"
+#include "node/os/text_file.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"
 

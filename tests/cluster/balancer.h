@@ -13,8 +13,8 @@
 #include <string_view>
 #include <vector>
 
-#include "crdt/result.h"
-#include "node/cli/child_process.h"
+#include "crdt/base/result.h"
+#include "node/cli/harness/child_process.h"
 
 namespace tests {
 

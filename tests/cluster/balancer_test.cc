@@ -13,8 +13,8 @@
 #include <mutex>
 #include <thread>
 
-#include "slack/form.h"
-#include "slack/signature.h"
+#include "slack/inbound/signature.h"
+#include "slack/text/form.h"
 #include "tests/cluster/cluster.h"
 #include "tests/support/loopback_server.h"
 #include "tests/support/places.h"

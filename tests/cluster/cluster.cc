@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <thread>
 
-#include "node/cli/blocks_text.h"
-#include "node/cli/demo_people.h"
-#include "node/clock.h"
-#include "node/text_file.h"
+#include "node/cli/common/blocks_text.h"
+#include "node/cli/demo/people.h"
+#include "node/os/clock.h"
+#include "node/os/text_file.h"
 
 namespace tests {
 

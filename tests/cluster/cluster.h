@@ -1,6 +1,6 @@
 // Cluster: three real peers in a temporary folder, for tests that send them commands.
 //
-// Shape    node/cli/demo_cluster.h with the few sentences that tests need most. Waiting is always
+// Shape    node/cli/harness/demo_cluster.h with the few sentences that tests need most. Waiting is always
 //          for an event (equal state hashes), with a deadline that only a hang reaches.
 // Thread   one; sign() from any.
 #pragma once
@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "node/cli/demo_cluster.h"
-#include "node/cli/slack_request.h"
+#include "node/cli/common/slack_request.h"
+#include "node/cli/harness/demo_cluster.h"
 #include "tests/support/process.h"
 
 namespace tests {

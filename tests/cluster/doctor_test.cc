@@ -12,14 +12,14 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
-#include "crdt/rng.h"
-#include "gossip/noise_keys.h"
-#include "node/cli/demo_slack.h"
-#include "node/cli/loopback_port.h"
-#include "node/cli/slack_request.h"
-#include "node/clock.h"
-#include "node/entropy.h"
-#include "node/http_client.h"
+#include "crdt/base/rng.h"
+#include "gossip/crypto/noise_keys.h"
+#include "node/cli/common/slack_request.h"
+#include "node/cli/demo/slack.h"
+#include "node/cli/harness/loopback_port.h"
+#include "node/net/http_client.h"
+#include "node/os/clock.h"
+#include "node/os/entropy.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"
 

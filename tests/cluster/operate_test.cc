@@ -15,10 +15,10 @@
 #include <string>
 #include <vector>
 
-#include "node/text_file.h"
+#include "node/os/text_file.h"
 #include "tests/cluster/balancer.h"
-#include "tests/cluster/fault_run.h"
-#include "tests/cluster/people.h"
+#include "tests/cluster/faults/fault_run.h"
+#include "tests/cluster/faults/people.h"
 #include "tests/cluster/roster_cluster.h"
 
 namespace {

@@ -1,5 +1,5 @@
 // What root does in the folder of a service that may be hostile.
-#include "node/rights.h"
+#include "node/os/rights.h"
 
 #include <fcntl.h>
 #include <gmock/gmock.h>
@@ -20,11 +20,11 @@
 #include <functional>
 #include <string>
 
-#include "crdt/check.h"
-#include "node/new_file.h"
-#include "node/text_file.h"
+#include "crdt/base/check.h"
+#include "node/os/new_file.h"
+#include "node/os/text_file.h"
 #include "tests/cluster/cluster.h"
-#include "tests/node/disk_store.h"
+#include "tests/node/disk/store.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"
 

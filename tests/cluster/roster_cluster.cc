@@ -7,14 +7,14 @@
 #include <fstream>
 #include <thread>
 
-#include "crdt/check.h"
-#include "node/cli/admin_client.h"
-#include "node/cli/loopback_port.h"
-#include "node/cli/operator_key.h"
-#include "node/clock.h"
-#include "node/host_port.h"
-#include "node/http_client.h"
-#include "node/text_file.h"
+#include "crdt/base/check.h"
+#include "node/cli/cluster/operator_key.h"
+#include "node/cli/common/admin_client.h"
+#include "node/cli/harness/loopback_port.h"
+#include "node/net/host_port.h"
+#include "node/net/http_client.h"
+#include "node/os/clock.h"
+#include "node/os/text_file.h"
 
 namespace tests {
 

@@ -14,9 +14,9 @@
 #include <string>
 #include <vector>
 
-#include "crdt/result.h"
-#include "gossip/token.h"
-#include "node/cli/peer_status.h"
+#include "crdt/base/result.h"
+#include "gossip/roster/token.h"
+#include "node/cli/harness/peer_status.h"
 #include "tests/support/process.h"
 
 namespace tests {

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <tuple>
 
-#include "node/text_file.h"
+#include "node/os/text_file.h"
 #include "tests/cluster/roster_cluster.h"
 
 namespace {

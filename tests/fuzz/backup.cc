@@ -3,7 +3,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "node/backup_file.h"
+#include "node/backup/file.h"
 #include "tests/fuzz/target.h"
 
 namespace {

@@ -1,9 +1,9 @@
 // What peers send and disks hold of documents, and applying it, twice.
 //
 // What decodes obeys the codec's laws, comes back as it was, and is safe to apply.
-#include "crdt/codec.h"
-#include "crdt/compact_delta.h"
-#include "crdt/document.h"
+#include "crdt/codec/codec.h"
+#include "crdt/codec/compact_delta.h"
+#include "crdt/document/document.h"
 #include "tests/fuzz/target.h"
 
 namespace {

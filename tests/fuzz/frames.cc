@@ -1,5 +1,5 @@
 // What frames decode to: whatever is taken can be said again, and is taken again as it was.
-#include "gossip/wire.h"
+#include "gossip/protocol/wire.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(frames) {

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "tests/fuzz/target.h"
-#include "tests/gossip/channel_pair.h"
+#include "tests/gossip/crypto/channel_pair.h"
 
 namespace {
 

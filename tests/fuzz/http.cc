@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "node/http_parser.h"
+#include "node/net/http_parser.h"
 #include "tests/fuzz/target.h"
 
 namespace {

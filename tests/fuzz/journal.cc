@@ -1,10 +1,10 @@
 // The replay of a store's journal.
 //
 // Pages have right checksums and numbers, so that what lies behind those is reached, but for a few.
-#include "node/journal.h"
-#include "crdt/checksum.h"
-#include "node/journal_rows.h"
-#include "node/memory_store.h"
+#include "node/engine/journal.h"
+#include "crdt/base/checksum.h"
+#include "node/engine/journal_rows.h"
+#include "node/engine/memory_store.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(journal) {

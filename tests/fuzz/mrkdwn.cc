@@ -1,6 +1,6 @@
 // Slack's text format, and the grammar behind the command.
-#include "slack/mrkdwn.h"
-#include "slack/incident/grammar.h"
+#include "slack/outbound/mrkdwn.h"
+#include "slack/incident/grammar/grammar.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(mrkdwn) {

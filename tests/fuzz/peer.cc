@@ -1,9 +1,9 @@
 // A whole peer, to which a key that it trusts says anything.
 //
 // It may drop the link; it may not fall, nor lose what it holds itself.
-#include "gossip/change_wire.h"
+#include "gossip/protocol/change_wire.h"
 #include "tests/fuzz/target.h"
-#include "tests/support/hostile_peer.h"
+#include "tests/support/gossip/hostile_peer.h"
 
 FUZZ_TARGET(peer) {
   const bool introduced = fuzz::take_octet(bytes) % 8 != 0;

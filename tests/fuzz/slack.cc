@@ -1,10 +1,10 @@
 // What Slack sends: forms and JSON, signed, down to the answer.
 #include <nlohmann/json.hpp>
 
-#include "crdt/document.h"
-#include "slack/handler.h"
-#include "slack/json_reader.h"
-#include "slack/request.h"
+#include "crdt/document/document.h"
+#include "slack/inbound/request.h"
+#include "slack/incident/handler.h"
+#include "slack/text/json_reader.h"
 #include "tests/fuzz/target.h"
 
 namespace {

@@ -2,11 +2,11 @@
 //
 // What one side names comes back as it was. A document that lies as it does here is the same
 // whether it is put down or merged.
-#include "gossip/survey_wire.h"
+#include "gossip/protocol/survey_wire.h"
 
-#include "crdt/repository.h"
-#include "crdt/stored_document.h"
-#include "node/memory_store.h"
+#include "crdt/repository/repository.h"
+#include "crdt/repository/stored_document.h"
+#include "node/engine/memory_store.h"
 #include "tests/fuzz/target.h"
 
 namespace {

@@ -11,8 +11,8 @@
 #include <map>
 #include <string>
 
-#include "crdt/bytes.h"
-#include "crdt/check.h"
+#include "crdt/base/bytes.h"
+#include "crdt/base/check.h"
 
 namespace fuzz {
 

@@ -1,8 +1,8 @@
 // Join tokens and roster entries: what is taken comes back as it was.
 #include <sodium.h>
 
-#include "crdt/hash64.h"
-#include "gossip/token.h"
+#include "crdt/base/hash64.h"
+#include "gossip/roster/token.h"
 #include "tests/fuzz/target.h"
 
 namespace {

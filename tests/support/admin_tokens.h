@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "node/admin_token.h"
+#include "node/core/admin_token.h"
 
 namespace tests {
 

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "crdt/instant.h"
-#include "node/effects.h"
-#include "node/event.h"
+#include "crdt/base/instant.h"
+#include "node/core/effects.h"
+#include "node/core/event.h"
 
 namespace tests {
 

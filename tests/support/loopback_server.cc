@@ -7,7 +7,7 @@
 
 #include <cerrno>
 
-#include "crdt/check.h"
+#include "crdt/base/check.h"
 
 namespace tests {
 namespace {

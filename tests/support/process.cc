@@ -16,7 +16,7 @@
 #include <iterator>
 #include <thread>
 
-#include "crdt/check.h"
+#include "crdt/base/check.h"
 
 namespace tests {
 namespace {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "crdt/check.h"
-#include "node/replica_records.h"
-#include "slack/form.h"
-#include "slack/signature.h"
+#include "crdt/base/check.h"
+#include "node/state/records.h"
+#include "slack/inbound/signature.h"
+#include "slack/text/form.h"
 #include "tests/support/admin_tokens.h"
 #include "tests/support/seed.h"
 #include "tests/support/store_view.h"

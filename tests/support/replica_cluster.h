@@ -17,12 +17,12 @@
 #include <utility>
 #include <vector>
 
-#include "crdt/rng.h"
-#include "node/driver.h"
-#include "node/journal_rows.h"
-#include "node/memory_store.h"
-#include "node/write_behind.h"
-#include "simulation/store_front.h"
+#include "crdt/base/rng.h"
+#include "node/engine/driver.h"
+#include "node/engine/journal_rows.h"
+#include "node/engine/memory_store.h"
+#include "node/engine/write_behind.h"
+#include "simulation/disk/store_front.h"
 
 namespace tests {
 

@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-#include "crdt/rng.h"
-#include "crdt/seed.h"
+#include "crdt/base/rng.h"
+#include "crdt/base/seed.h"
 
 namespace tests {
 

@@ -1,8 +1,8 @@
 #include "tests/support/store_view.h"
 
-#include "crdt/check.h"
-#include "crdt/repository.h"
-#include "slack/incident/tasks.h"
+#include "crdt/base/check.h"
+#include "crdt/repository/repository.h"
+#include "slack/incident/model/tasks.h"
 
 namespace tests {
 namespace {

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "crdt/log_row.h"
-#include "crdt/state_hash.h"
-#include "node/memory_store.h"
+#include "crdt/document/state_hash.h"
+#include "crdt/repository/log_row.h"
+#include "node/engine/memory_store.h"
 
 namespace tests {
 

@@ -1,4 +1,4 @@
-# crdt/document.capnp as a later release might have it: each struct with one more field.
+# crdt/codec/document.capnp as a later release might have it: each struct with one more field.
 
 @0xa60c2f9d7be31854;
 

@@ -1,5 +1,5 @@
-# gossip/wire.capnp as a later release might have it: each struct of today's with one more field,
-# and a message that nobody knows yet. A field that comes to gossip/wire.capnp comes here, too.
+# gossip/protocol/wire.capnp as a later release might have it: each struct of today's with one more field,
+# and a message that nobody knows yet. A field that comes to gossip/protocol/wire.capnp comes here, too.
 
 @0x93d5e07fb41c286a;
 

@@ -8,7 +8,7 @@
 #include <set>
 #include <vector>
 
-#include "simulation/dice.h"
+#include "simulation/core/dice.h"
 
 namespace tests::maelstrom {
 

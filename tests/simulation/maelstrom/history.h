@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "simulation/virtual_time.h"
+#include "simulation/core/virtual_time.h"
 
 namespace tests::maelstrom {
 

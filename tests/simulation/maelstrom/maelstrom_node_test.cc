@@ -5,7 +5,7 @@
 
 #include <map>
 
-#include "node/memory_store.h"
+#include "node/engine/memory_store.h"
 #include "tests/support/seed.h"
 
 namespace {

@@ -11,7 +11,7 @@
 #include <array>
 #include <utility>
 
-#include "crdt/check.h"
+#include "crdt/base/check.h"
 
 namespace tests::maelstrom {
 namespace {

@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "crdt/check.h"
+#include "crdt/base/check.h"
 
 namespace tests::maelstrom {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "crdt/check.h"
+#include "crdt/base/check.h"
 
 namespace tests::maelstrom {
 namespace {

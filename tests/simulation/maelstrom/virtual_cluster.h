@@ -14,10 +14,10 @@
 #include <string>
 #include <vector>
 
-#include "node/memory_store.h"
-#include "simulation/dice.h"
+#include "node/engine/memory_store.h"
+#include "simulation/core/dice.h"
+#include "simulation/core/scheduler.h"
 #include "simulation/maelstrom/maelstrom_node.h"
-#include "simulation/scheduler.h"
 #include "tests/simulation/maelstrom/grudges.h"
 
 namespace tests::maelstrom {

@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "crdt/document.h"
-#include "slack/handler.h"
-#include "slack/incident/tasks.h"
+#include "crdt/document/document.h"
+#include "slack/incident/handler.h"
+#include "slack/incident/model/tasks.h"
 
 namespace tests {
 

@@ -1,6 +1,6 @@
-// Planted: a program of the build with planted bugs (crdt/planted.h) runs with the one that
+// Planted: a program of the build with planted bugs (crdt/base/planted.h) runs with the one that
 // MUSTER_PLANT names. Linked into no other build.
-#include "simulation/planted.h"
+#include "simulation/plan/planted.h"
 
 #include <cstdio>
 #include <cstdlib>

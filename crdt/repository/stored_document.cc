@@ -1,0 +1,102 @@
+#include "crdt/repository/stored_document.h"
+
+#include <algorithm>
+#include <iterator>
+#include <string>
+
+#include "crdt/base/byte_io.h"
+#include "crdt/codec/codec.h"
+#include "crdt/document/document.h"
+#include "crdt/document/handled_mark.h"
+#include "crdt/repository/document_rows.h"
+#include "crdt/repository/keyspace.h"
+
+namespace crdt {
+namespace {
+
+constexpr const char* kTooLarge = "it is larger than a document may be";
+
+}  // namespace
+
+struct StoredDocument::Judged {
+  std::vector<Dot> dots;
+  Leaf leaf;               // The last one, whose memory serves for the next.
+  std::string path;        // Of the one before it.
+  std::size_t octets = 0;  // As Document::octets() counts them.
+};
+
+// nullptr where the row makes sense.
+const char* StoredDocument::judge(const Row& row, Judged& judged) {
+  if (keyspace::is_mark(row.name)) {
+    const Result<HandledMark> mark = decode_mark(row.value);
+    if (!mark) return "a mark makes no sense";
+    as_here_ = as_here_ && keyspace::is_mark_of(row.name, mark->dot);
+    judged.dots.push_back(mark->dot);
+    judged.octets += Document::kLeafOctets;
+    leaf_sum_ += hash_of(*mark);
+    return nullptr;
+  }
+  LeafReader group(row.value);
+  Leaf& leaf = judged.leaf;
+  leaf.path.clear();
+  judged.path.clear();
+  Dot before;
+  std::size_t leaves = 0;
+  for (; group.next(leaf); ++leaves) {
+    const int order = judged.path.compare(leaf.path);
+    const bool rises = leaves == 0 || order < 0 || (order == 0 && before < leaf.dot);
+    as_here_ = as_here_ && rises && group_of(leaf.path) == row.name.substr(1) && !pack(leaf);
+    judged.dots.push_back(leaf.dot);
+    judged.octets += Document::kLeafOctets + leaf.path.size() + leaf.value.size();
+    // At once: what a leaf shares with the one before it takes the sender nothing.
+    if (judged.octets > Document::kOctetsMax) return kTooLarge;
+    leaf_sum_ += hash_of(leaf);
+    judged.path = leaf.path;
+    before = leaf.dot;
+  }
+  if (group.fault() != nullptr) return "a group makes no sense";
+  as_here_ = as_here_ && leaves > 0;
+  return nullptr;
+}
+
+Result<StoredDocument> StoredDocument::read(BytesView bytes) {
+  ByteReader in(bytes);
+  StoredDocument stored;
+  Result<DocumentHeader> header = decode_header(in.short_run());
+  if (!header) return header.error();
+  stored.context_ = std::move(header->context);
+  Judged judged;
+  while (!in.at_end() && !in.bad()) {
+    const Row row{in.short_run(1 + kPathBytesMax), in.short_run()};
+    const bool ascends = stored.rows_.empty() || stored.rows_.back().name < row.name;
+    if (in.bad() || !row.name.starts_with('\0') || !ascends) return Error("its rows do not ascend");
+    if (const char* fault = stored.judge(row, judged)) return Error(fault);
+    stored.rows_.push_back(row);
+  }
+  std::vector<Dot>& dots = judged.dots;
+  const auto& entries = stored.context_.entries();
+  const bool counts = std::all_of(entries.begin(), entries.end(),
+                                  [](const auto& entry) { return entry.second <= kCounterMax; });
+  if (!counts) return Error("its context makes no sense");
+  const std::size_t octets = judged.octets + entries.size() * Document::kEntryOctets;
+  if (octets > Document::kOctetsMax) return Error(kTooLarge);
+  std::sort(dots.begin(), dots.end());
+  const bool twice = std::adjacent_find(dots.begin(), dots.end()) != dots.end();
+  const bool covered = std::all_of(dots.begin(), dots.end(),
+                                   [&](const Dot& dot) { return stored.context_.covers(dot); });
+  if (twice || !covered || stored.context_.empty()) return Error("its dots make no sense");
+  return stored;
+}
+
+Fragment StoredDocument::fragment() const {
+  Fragment fragment{{}, context_, {}, {}};
+  for (const Row& row : rows_) {
+    std::vector<Leaf> leaves = *leaves_of_row(row.name, row.value);
+    std::move(leaves.begin(), leaves.end(), std::back_inserter(fragment.fresh));
+  }
+  std::sort(fragment.fresh.begin(), fragment.fresh.end(),
+            [](const Leaf& a, const Leaf& b) { return a.dot < b.dot; });
+  return fragment;
+}
+
+}  // namespace crdt

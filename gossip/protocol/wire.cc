@@ -1,0 +1,103 @@
+#include "gossip/protocol/wire.h"
+
+#include <optional>
+
+#include "crdt/base/byte_io.h"
+#include "gossip/protocol/change_wire.h"
+#include "gossip/protocol/compare_wire.h"
+#include "gossip/protocol/plain_wire.h"
+
+namespace gossip {
+namespace {
+
+using crdt::Bytes;
+using crdt::BytesView;
+using crdt::Error;
+using crdt::Result;
+
+// The first octet of a message.
+enum Kind : std::uint8_t { kPlain, kPacked, kNames, kPush, kPushed, kCompare };
+
+// Nothing for a message that is to be skipped.
+using Decoded = Result<std::optional<Message>>;
+
+Decoded decode(std::uint8_t kind, BytesView body, crdt::HeardNames& names) {
+  switch (kind) {
+    case kPlain:
+    case kPacked:
+      return decode_plain(body, kind == kPacked);
+    case kNames:
+      if (!names.define(body)) return Error("names of a peer break a limit");
+      return std::optional<Message>();
+    case kPush: {
+      Result<Push> push = decode_push(body, names);
+      if (!push) return push.error();
+      return std::optional<Message>(std::move(*push));
+    }
+    case kPushed: {
+      Result<Pushed> pushed = decode_pushed(body);
+      if (!pushed) return pushed.error();
+      return std::optional<Message>(std::move(*pushed));
+    }
+    case kCompare: {
+      auto compare = decode_compare(body);
+      if (!compare) return compare.error();
+      return *compare ? std::optional<Message>(std::move(**compare)) : std::nullopt;
+    }
+    default:
+      return std::optional<Message>();
+  }
+}
+
+Bytes framed(Kind kind, BytesView body) {
+  const char first = static_cast<char>(kind);
+  return crdt::ByteWriter().octets({&first, 1}).varint(body.size()).octets(body).take();
+}
+
+Bytes encode_whole(const Push& push) {
+  crdt::SentNames names;
+  const Bytes encoded = encode_push(push.seq, push.firsthand, push.change, names);
+  return encode_names(crdt::ToldNames().tell(names)) + encoded;
+}
+
+}  // namespace
+
+Bytes encode_names(BytesView definitions) { return framed(kNames, definitions); }
+
+Bytes encode_push(std::uint64_t seq, bool firsthand, const crdt::Change& change,
+                  crdt::SentNames& names) {
+  return framed(kPush, push_body(seq, firsthand, change, names));
+}
+
+Bytes encode(const Message& message) {
+  if (const auto* push = std::get_if<Push>(&message)) return encode_whole(*push);
+  if (const auto* pushed = std::get_if<Pushed>(&message)) {
+    return framed(kPushed, pushed_body(*pushed));
+  }
+  if (const auto* compare = std::get_if<Compare>(&message)) {
+    return framed(kCompare, compare_body(*compare));
+  }
+  const Plain plain = plain_body(message);
+  return framed(plain.packed ? kPacked : kPlain, plain.body);
+}
+
+Result<Frame> read_frame(BytesView frame, crdt::HeardNames& names) {
+  Frame read;
+  crdt::ByteReader in(frame);
+  for (std::size_t count = 0; !in.at_end(); ++count) {
+    if (count == kMessagesMax) return Error("a frame of a peer holds too many messages");
+    const std::uint8_t kind = in.octet();
+    const BytesView body = in.octets(in.varint());
+    if (in.bad()) return Error("a frame of a peer is cut off");
+    Decoded message = decode(kind, body, names);
+    if (!message) return message.error();
+    if (*message) {
+      read.messages.push_back(std::move(**message));
+    } else if (kind != kNames) {
+      ++read.skipped;
+    }
+  }
+  return read;
+}
+
+}  // namespace gossip

@@ -1,0 +1,45 @@
+#include "gossip/roster/introduction.h"
+
+#include <utility>
+
+#include "crdt/base/byte_io.h"
+#include "gossip/crypto/secure_channel.h"
+
+namespace gossip {
+namespace {
+
+constexpr char kRecordsFollow = '\0';
+
+}  // namespace
+
+crdt::Bytes introduce(const std::string& software, const std::vector<crdt::Record>& lineage) {
+  crdt::Bytes payload = software;
+  if (lineage.empty()) return payload;
+  payload.push_back(kRecordsFollow);
+  for (const crdt::Record& record : lineage) {
+    const crdt::Bytes next =
+        crdt::ByteWriter().short_run(record.key).short_run(record.value).take();
+    if (payload.size() + next.size() > kHandshakePayloadBytesMax) break;
+    payload += next;
+  }
+  return payload;
+}
+
+std::string_view software_in(crdt::BytesView payload) {
+  return payload.substr(0, payload.find(kRecordsFollow));
+}
+
+std::vector<crdt::Record> records_in(crdt::BytesView payload) {
+  const std::size_t software = software_in(payload).size();
+  if (software == payload.size()) return {};
+  std::vector<crdt::Record> records;
+  crdt::ByteReader in(payload.substr(software + 1));
+  while (!in.bad() && !in.at_end()) {
+    crdt::Bytes key(in.short_run());
+    records.push_back({std::move(key), crdt::Bytes(in.short_run())});
+  }
+  if (in.bad()) return {};
+  return records;
+}
+
+}  // namespace gossip

@@ -1,0 +1,19 @@
+// JoinRefusal: what a sponsor's no means for whoever wants to join.
+#pragma once
+
+#include <string_view>
+
+#include "gossip/roster/join.h"
+
+namespace gossip {
+
+// How a refusal ends that is this sponsor's alone: it is not fit to let anybody in now.
+inline constexpr std::string_view kAskAnother = "; ask another one";
+
+// Whether the token's next sponsor is to be asked. Any other refusal is the cluster's, and each
+// further sponsor that has not heard why could only let two nodes in with one token.
+[[nodiscard]] inline bool sends_elsewhere(const JoinAnswer& answer) {
+  return answer.refusal.ends_with(kAskAnother);
+}
+
+}  // namespace gossip

@@ -1,0 +1,62 @@
+// Unshared: what this process wrote and no peer has said to hold.
+//
+// A machine whose memory is put back while it runs goes on under the id it had, and mints dots that
+// it minted before. Nothing inside tells it so; but its links are gone, so that all it wrote since
+// is in here. Where a peer holds dots of what is in here, one of two things is true: an
+// acknowledgement was lost, or there are two histories (crdt/document/fork.h).
+//
+// Shape    by document, from the first event on that no peer is known to have.
+// Size     kDocumentsMax; then the one that was left alone for the longest time is forgotten.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "crdt/document/dot.h"
+#include "crdt/document/version_vector.h"
+#include "crdt/repository/repository.h"
+
+namespace gossip {
+
+class Unshared {
+ public:
+  // What a peer that is alone for a day writes in a large workspace: 1 MB.
+  static constexpr std::size_t kDocumentsMax = 8'192;
+
+  struct Part {
+    std::uint64_t behind = 0;  // The last counter of this run in the document that peers may know,
+    std::uint64_t until = 0;   // and that of the first event after it,
+    std::uint64_t first = 0;   // the row of that event,
+    std::uint64_t last = 0;    // and of the newest.
+  };
+  using Parts = std::map<std::string, Part, std::less<>>;
+
+  // `change` of `self` was logged as row `seq`.
+  void wrote(std::uint64_t seq, const crdt::Change& change, crdt::ReplicaId self);
+  // A peer holds what row `seq` changed, or all that rows up to `seq` did.
+  void shared(std::uint64_t seq);
+  void shared_up_to(std::uint64_t seq);
+
+  [[nodiscard]] const Parts& parts() const { return parts_; }
+  [[nodiscard]] const Part* find(std::string_view key) const;
+  // `context`, of document `key`, without what `self` wrote there and nobody is known to have.
+  [[nodiscard]] crdt::VersionVector shared_context(std::string_view key,
+                                                   const crdt::VersionVector& context,
+                                                   crdt::ReplicaId self) const;
+  // Of those that begin in a row up to `seq`, the one that begins last; empty where there is none.
+  [[nodiscard]] std::string begun_by(std::uint64_t seq) const;
+  // The first row of all; beyond any where there is none.
+  [[nodiscard]] std::uint64_t since() const;
+
+ private:
+  void forget(Parts::iterator part);
+
+  Parts parts_;
+  std::set<std::pair<std::uint64_t, std::string>> by_last_;  // The newest row of each.
+};
+
+}  // namespace gossip

@@ -1,0 +1,299 @@
+#include "node/admin/grants.h"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "crdt/base/planted.h"
+#include "crdt/base/request_id.h"
+#include "crdt/document/edit.h"
+#include "crdt/document/path.h"
+#include "crdt/types/mv_register.h"
+#include "crdt/types/remove_wins_set.h"
+#include "gossip/crypto/noise_keys.h"
+#include "node/admin/revocation.h"
+#include "node/core/replica_name.h"
+
+namespace node {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::string_view kToken = "token";
+
+const crdt::RemoveWinsSet kWho("who");
+
+crdt::MvRegister token_of(std::string_view name) {
+  return crdt::MvRegister(crdt::child_path(kToken, name));
+}
+
+AdminRole role_in(std::string_view text) {
+  for (const AdminRole role : {AdminRole::kReader, AdminRole::kOperator}) {
+    if (text == to_string(role)) return role;
+  }
+  return AdminRole::kNobody;
+}
+
+std::optional<TokenHash> hash_in(std::string_view hex) {
+  TokenHash hash{};
+  const crdt::Bytes bytes = crdt::from_hex(hex);
+  if (bytes.size() != hash.size()) return std::nullopt;
+  std::copy(bytes.begin(), bytes.end(), hash.begin());
+  return hash;
+}
+
+// What a value under "token/<name>" says; nothing where a peer wrote what is no such thing.
+std::optional<AdminToken> token_in(std::string_view name, std::string_view value) {
+  const std::size_t space = std::min(value.find(' '), value.size());
+  const AdminRole role = role_in(value.substr(0, space));
+  const auto hash = hash_in(value.substr(std::min(space + 1, value.size())));
+  if (role == AdminRole::kNobody || !hash) return std::nullopt;
+  return AdminToken{std::string(name), role, *hash};
+}
+
+// Two where one name was granted on two sides of a split: each token is worth what it was given.
+std::vector<AdminToken> tokens_of(const crdt::Document& grants, std::string_view name) {
+  std::vector<AdminToken> tokens;
+  const crdt::MvRegister granted = token_of(name);
+  for (const crdt::Leaf* leaf : granted.values(grants)) {
+    if (auto token = token_in(name, leaf->value)) tokens.push_back(std::move(*token));
+  }
+  return tokens;
+}
+
+// A member can write any leaf: what nobody could be granted is nobody's.
+std::set<std::string> names_in(const crdt::Document& grants) {
+  std::set<std::string> names;
+  for_each_below(grants, kToken, [&](const auto&, const auto&, std::string_view rest) {
+    std::string name = crdt::unescape_part(rest);
+    if (is_name(name) && token_of(name).winner(grants) != nullptr) names.insert(std::move(name));
+  });
+  return names;
+}
+
+// REQUIRES a name of names_in().
+json row_of(const crdt::Document& grants, const std::string& name) {
+  AdminRole role = AdminRole::kNobody;
+  for (const AdminToken& token : tokens_of(grants, name)) role = std::max(role, token.role);
+  const crdt::MvRegister granted = token_of(name);
+  return {{"name", name},
+          {"role", to_string(role)},
+          {"state", kWho.contains(grants, name) ? "granted" : "revoked"},
+          {"granted_by", granted.winner(grants)->stamp.author}};
+}
+
+// A token that `by` granted, by the dot of its leaf.
+struct Given {
+  std::string by;
+  crdt::Dot dot;
+};
+
+// How the token of a leaf came about, back to those beside the stores, which nobody granted and no
+// member can revoke.
+std::vector<Given> ways_to(const crdt::Document& grants, const crdt::Leaf& token) {
+  std::vector<Given> ways;
+  std::set<std::string> known;
+  std::vector<std::string> left;
+  const auto follow = [&](const crdt::Leaf& leaf) {
+    const std::string& by = leaf.stamp.author;
+    if (role_in(by) != AdminRole::kNobody) return;
+    ways.push_back({by, leaf.dot});
+    if (is_name(by) && known.insert(by).second) left.push_back(by);
+  };
+  follow(token);
+  while (!left.empty()) {
+    const crdt::MvRegister tokens = token_of(left.back());
+    left.pop_back();
+    for (const crdt::Leaf* leaf : tokens.values(grants)) follow(*leaf);
+  }
+  return ways;
+}
+
+// Whether nobody on those ways had been revoked before.
+bool stands(crdt::Repository& repository, const std::vector<Given>& ways) {
+  return std::all_of(ways.begin(), ways.end(), [&](const Given& given) {
+    return revocations_of(repository, given.by).knew(given.dot);
+  });
+}
+
+// A row of the list, and how each token of the name came about.
+struct Granted {
+  json row;
+  std::vector<std::vector<Given>> ways;
+};
+
+std::vector<Granted> read_all(const crdt::Document& grants) {
+  std::vector<Granted> all;
+  for (const std::string& name : names_in(grants)) {
+    Granted one{row_of(grants, name), {}};
+    const crdt::MvRegister tokens = token_of(name);
+    for (const crdt::Leaf* leaf : tokens.values(grants)) one.ways.push_back(ways_to(grants, *leaf));
+    all.push_back(std::move(one));
+  }
+  return all;
+}
+
+std::string_view state_of(crdt::Repository& repository, const Granted& one) {
+  const bool revoked = revocations_of(repository, one.row["name"].get<std::string>()).any();
+  if (revoked || one.row["state"] == "revoked") return "revoked";
+  const bool opens = std::any_of(one.ways.begin(), one.ways.end(),
+                                 [&](const auto& ways) { return stands(repository, ways); });
+  return opens ? "granted" : "void";
+}
+
+// Who has a token from `giver` that still opens something: it may be another way in of the giver's.
+json given_by(crdt::Repository& repository, const std::vector<Granted>& all,
+              const std::string& giver) {
+  json names = json::array();
+  for (const Granted& one : all) {
+    const bool theirs = std::any_of(one.ways.begin(), one.ways.end(), [&](const auto& ways) {
+      return !ways.empty() && ways.front().by == giver;
+    });
+    if (theirs && state_of(repository, one) == "granted") names.push_back(one.row["name"]);
+  }
+  return names;
+}
+
+// The document, or nullptr after a refusal. Valid until the repository's next call.
+const crdt::Document* read_grants(AdminContext& context, const AdminRequest& request) {
+  const auto document = context.repository.document(std::string(kGrantsKey));
+  if (document) return *document;
+  refuse(context, request, 503, document.error().message);
+  return nullptr;
+}
+
+// Why nothing may be changed now; empty where it may.
+std::string_view why_not(const AdminContext& context) {
+  if (context.peer != nullptr) return context.unfit;
+  return "this peer cannot store changes at the moment (its disk is full or failing)";
+}
+
+struct Fault {
+  int status = 0;
+  std::string why;
+};
+
+std::optional<Fault> fault_of_grant(const json& body, const crdt::Document& grants, bool revoked) {
+  const std::string name = text_in(body, "name");
+  if (!is_name(name) || role_in(name) != AdminRole::kNobody) {
+    return Fault{400,
+                 "a name has up to 64 letters, digits, dots, dashes and underscores, and is not "
+                 "that of a role"};
+  }
+  if (role_in(text_in(body, "role")) == AdminRole::kNobody) {
+    return Fault{400, "\"role\" is \"reader\", who may look, or \"operator\", who may everything"};
+  }
+  if (!hash_in(text_in(body, "hash"))) {
+    return Fault{400, "\"hash\" is that of the token, 64 hexadecimal digits"};
+  }
+  if (!revoked && kWho.contains(grants, name)) {
+    return Fault{409, name + " has a token already; revoke it, and grant one under another name"};
+  }
+  const bool again = crdt::planted(crdt::Bug::kRevokedGrantedAgain);
+  if (revoked || (!grants.at(kWho.path(name)).empty() && !again)) {
+    return Fault{409, name + " was revoked, for ever; grant a token under another name, such as " +
+                          name + "-2"};
+  }
+  if (names_in(grants).size() >= kGrantsMax) {
+    return Fault{409, "at most " + std::to_string(kGrantsMax) + " names can ever be granted"};
+  }
+  return std::nullopt;
+}
+
+// Stores what `write` does to the document, with `records`, and answers with `said` when as many
+// have it as the request waits for. Where the document is full, the records stand alone.
+template <class Write>
+void change(AdminContext& context, const AdminRequest& request, const crdt::Document& grants,
+            json said, const std::vector<crdt::Record>& records, Write write) {
+  const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
+  if (!concern) return refuse(context, request, 400, concern.error().message);
+  const std::string key(kGrantsKey);
+  const std::string id = to_string(request.http.uuid);
+  crdt::Edit edit(
+      grants, context.repository.run(), {crdt::request_id_of({"admin", id}), request.token.name},
+      {context.now.wall.time_since_epoch().count()}, context.repository.previous_context(key));
+  write(edit);
+  crdt::Change whole{{}, records};
+  if (!edit.empty()) whole.deltas.push_back({key, edit.finish()});
+  auto seq = context.apply(std::move(whole));
+  if (!seq && !records.empty()) seq = context.apply({{}, records});
+  if (!seq) return refuse(context, request, 503, seq.error().message);
+  context.answer_when_held(request, *seq, *concern, std::move(said));
+}
+
+}  // namespace
+
+std::optional<AdminToken> find_granted(crdt::Repository& repository,
+                                       std::string_view authorization) {
+  const std::string_view shown = bearer_token(authorization);
+  const std::string name(shown.substr(0, std::min(shown.rfind('.'), shown.size())));
+  const auto grants = repository.document(std::string(kGrantsKey));
+  if (!grants || !is_name(name) || !kWho.contains(**grants, name)) return std::nullopt;
+  const crdt::MvRegister tokens = token_of(name);
+  for (const crdt::Leaf* leaf : tokens.values(**grants)) {
+    auto token = token_in(name, leaf->value);
+    if (!token || find_token(authorization, {*token}) == nullptr) continue;
+    const std::vector<Given> ways = ways_to(**grants, *leaf);
+    const bool opens = !revocations_of(repository, name).any() && stands(repository, ways);
+    return opens ? std::move(token) : std::nullopt;
+  }
+  return std::nullopt;
+}
+
+void serve_admins(AdminContext& context, const AdminRequest& request) {
+  const crdt::Document* grants = read_grants(context, request);
+  if (grants == nullptr) return;
+  json rows = json::array();
+  for (Granted& one : read_all(*grants)) {
+    one.row["state"] = state_of(context.repository, one);
+    rows.push_back(std::move(one.row));
+  }
+  answer(context, request, {{"admins", std::move(rows)}});
+}
+
+void serve_grant(AdminContext& context, const AdminRequest& request) {
+  if (const auto why = why_not(context); !why.empty()) return refuse(context, request, 503, why);
+  const std::string name = text_in(request.body, "name");
+  const bool revoked = revocations_of(context.repository, name).any();
+  const crdt::Document* grants = read_grants(context, request);
+  if (grants == nullptr) return;
+  if (const auto fault = fault_of_grant(request.body, *grants, revoked)) {
+    return refuse(context, request, fault->status, fault->why);
+  }
+  const std::string role = text_in(request.body, "role");
+  const TokenHash hash = *hash_in(text_in(request.body, "hash"));
+  change(context, request, *grants, {{"name", name}, {"role", role}}, {}, [&](crdt::Edit& edit) {
+    kWho.grant(edit, name);
+    token_of(name).write(edit, role + " " + crdt::to_hex(gossip::view_of(hash)));
+  });
+}
+
+void serve_revoke(AdminContext& context, const AdminRequest& request) {
+  if (const auto why = why_not(context); !why.empty()) return refuse(context, request, 503, why);
+  const std::string name = text_in(request.body, "name");
+  const crdt::Document* grants = read_grants(context, request);
+  if (grants == nullptr) return;
+  if (!is_name(name) || grants->at(kWho.path(name)).empty()) {
+    return refuse(context, request, 404,
+                  "nobody was granted anything under the name \"" + name +
+                      "\", as far as this peer knows; muster admins list says who was");
+  }
+  const std::vector<Granted> all = read_all(*grants);
+  crdt::Record word = revocation(name, grants->context());
+  // Later words knew more, and make nothing good of what the first did not know.
+  const Revocations before = revocations_of(context.repository, name);
+  if (!before.words.empty()) word = before.words.front();
+  const json gave = given_by(context.repository, all, name);
+  grants = read_grants(context, request);
+  if (grants == nullptr) return;
+  const bool in = kWho.contains(*grants, name);
+  change(context, request, *grants,
+         {{"name", name}, {"was", in && !before.any() ? "granted" : "revoked"}, {"gave", gave}},
+         {word}, [&](crdt::Edit& edit) {
+           if (in) kWho.revoke(edit, name);
+         });
+}
+
+}  // namespace node

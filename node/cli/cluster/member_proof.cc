@@ -1,0 +1,26 @@
+#include "node/cli/cluster/member_proof.h"
+
+#include "crdt/base/bytes.h"
+#include "gossip/roster/roster.h"
+
+namespace node::cli {
+
+crdt::Result<gossip::Member> read_member_proof(const nlohmann::json& entries,
+                                               const std::string& cluster,
+                                               const std::set<gossip::VerifyKey>& operators,
+                                               const gossip::PublicKey& key) {
+  gossip::Roster proven(cluster, operators);
+  for (const nlohmann::json& entry : entries) {
+    if (!entry.is_string()) continue;
+    const auto record = gossip::to_record(crdt::from_hex(entry.get_ref<const std::string&>()));
+    if (record && gossip::Roster::concerns(*record)) proven.insert(*record);
+  }
+  if (proven.find(key) == nullptr) {
+    return crdt::Error(
+        "the peer does not prove that an operator known to this key let " + short_key(key) +
+        " in, so nothing was signed. If this key is the cluster's, ask another peer");
+  }
+  return proven.successor(key);
+}
+
+}  // namespace node::cli

@@ -1,0 +1,149 @@
+#include "node/cli/cluster/node_files.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <nlohmann/json.hpp>
+#include <utility>
+#include <vector>
+
+#include "node/config/config.h"
+#include "node/core/replica_name.h"
+#include "node/net/host_port.h"
+#include "node/os/entropy.h"
+#include "node/os/text_file.h"
+
+namespace node::cli {
+namespace {
+
+std::string config_text(const NodeFiles& files) {
+  nlohmann::ordered_json config;
+  config["name"] = files.name;
+  config["letter"] = std::string(1, files.letter);
+  config["data_dir"] = "store";
+  config["identity_file"] = "identity.key";
+  config["retention_days"] = 365;
+  config["slack"] = {{"listen", files.listens.slack},
+                     {"signing_secret_file", "signing-secret"},
+                     {"bot_token_file", "bot-token"}};
+  config["admin"] = {{"listen", files.listens.admin}};
+  config["peers"] = {{"listen", files.listens.peers},
+                     {"cluster", files.cluster},
+                     {"list", nlohmann::ordered_json::array()}};
+  if (files.membership) {
+    config["peers"]["membership_file"] = "membership";
+    config["peers"]["cluster_secret_file"] = "cluster-secret";
+    config["peers"]["address"] = files.address;
+  }
+  config["log"] = {{"level", "info"}};
+  return config.dump(2) + "\n";
+}
+
+crdt::Result<void> write(const NodeFiles& files, const char* name, const std::string& text) {
+  return write_new_file(files.dir + "/" + name, text);
+}
+
+std::string host_name() {
+  std::array<char, 256> name{};
+  return ::gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "localhost";
+}
+
+}  // namespace
+
+crdt::Result<void> check_names(const std::string& name, const std::string& cluster,
+                               const Listens& listens) {
+  if (!is_name(name) || !is_name(cluster)) {
+    return crdt::Error("names are up to 64 letters, digits, dots, dashes and underscores");
+  }
+  std::vector<HostPort> taken;
+  for (const auto* address : {&listens.peers, &listens.slack, &listens.admin}) {
+    const auto parsed = parse_host_port(*address);
+    if (!parsed) return parsed.error();
+    if (std::any_of(taken.begin(), taken.end(),
+                    [&](const HostPort& other) { return collide(other, *parsed); })) {
+      return crdt::Error("peers, Slack and admins cannot be listened for at one port, " +
+                         std::to_string(parsed->port) + ": choose others");
+    }
+    taken.push_back(*parsed);
+  }
+  return {};
+}
+
+std::string default_address(const std::string& listen) {
+  const auto parsed = parse_host_port(listen);
+  if (!parsed) return "";
+  return is_any(*parsed) ? to_string(HostPort{host_name(), parsed->port}) : listen;
+}
+
+std::string default_name() {
+  const std::string name = host_name();
+  return name.substr(0, name.find('.'));
+}
+
+char default_letter(const std::string& name) {
+  std::size_t digits = name.size();
+  while (digits > 0 && name[digits - 1] >= '0' && name[digits - 1] <= '9') --digits;
+  if (digits < name.size()) {  // "peer-2" is b.
+    unsigned number = 0;
+    for (const char c : name.substr(digits)) number = (number * 10 + (c - '0')) % 26;
+    return static_cast<char>('a' + (number + 25) % 26);
+  }
+  const char last = name.empty() ? 'a' : name.back();
+  if (last >= 'A' && last <= 'Z') return static_cast<char>(last - 'A' + 'a');
+  return last >= 'a' && last <= 'z' ? last : 'a';
+}
+
+std::string start_command(const std::string& dir) {
+  const auto path = std::filesystem::absolute(dir + "/").lexically_normal();
+  if (path == "/var/lib/muster/") return "sudo systemctl enable --now muster";
+  return "muster serve --config " + dir + "/config.json";
+}
+
+crdt::Result<void> refuse_existing(const std::string& dir) {
+  for (const char* name : {"config.json", "membership", "cluster-secret"}) {
+    std::error_code ignored;
+    const std::string path = dir + "/" + name;
+    if (std::filesystem::exists(path, ignored)) {
+      return crdt::Error(path + " is there already; it stays as it is. Choose another --dir");
+    }
+  }
+  return {};
+}
+
+crdt::Result<gossip::PrivateKey> identity_in(const std::string& dir) {
+  const std::string path = dir + "/identity.key";
+  std::error_code ignored;
+  if (std::filesystem::exists(path, ignored)) {
+    const auto file = read_text_file(path);
+    if (!file) return file.error();
+    const auto key = gossip::private_key_from_hex(file->text.substr(0, 2 * gossip::kKeyBytes));
+    if (!key) return crdt::Error(path + " holds no key: " + key.error().message);
+    return *key;
+  }
+  crdt::Rng rng(seed_from_system());
+  const gossip::PrivateKey identity = gossip::draw_private_key(rng);
+  const auto written = write_new_file(path, gossip::exposed_hex(identity) + "\n");
+  if (!written) return written.error();
+  return identity;
+}
+
+crdt::Result<void> write_files(const NodeFiles& files) {
+  if (files.membership) {
+    const std::string secret = crdt::to_hex(gossip::view_of(files.cluster_secret.bytes));
+    if (const auto done = write(files, "cluster-secret", secret + "\n"); !done) return done;
+    const auto done = write(files, "membership", membership_text(*files.membership));
+    if (!done) return done;
+  }
+  for (const auto& [name, secret] : {std::pair("signing-secret", &files.signing_secret),
+                                     std::pair("bot-token", &files.bot_token)}) {
+    std::error_code ignored;
+    const bool there = std::filesystem::exists(files.dir + "/" + name, ignored);
+    if (secret->empty() || there) continue;  // Whoever put one there before knows why.
+    if (const auto done = write(files, name, *secret + "\n"); !done) return done;
+  }
+  return write(files, "config.json", config_text(files));  // Last: with it the folder is whole.
+}
+
+}  // namespace node::cli

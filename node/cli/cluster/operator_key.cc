@@ -1,0 +1,69 @@
+#include "node/cli/cluster/operator_key.h"
+
+#include <CLI/CLI.hpp>
+#include <filesystem>
+#include <sstream>
+
+#include "node/os/entropy.h"
+#include "node/os/named_file.h"
+#include "node/os/rights.h"
+#include "node/os/text_file.h"
+
+namespace node::cli {
+namespace {
+
+std::string line_of(const gossip::SigningSeed& seed, const gossip::SigningSeed& other) {
+  return gossip::exposed_hex(seed) + " " + to_hex(verify_key_of(other)) + "\n";
+}
+
+}  // namespace
+
+crdt::Result<OperatorKeys> make_operator_keys(const std::string& dir) {
+  const std::string daily = dir + "/operator.key";
+  const std::string recovery = dir + "/recovery.key";
+  if (const auto made = make_dir(dir); !made) return made.error();
+  const RightsAt rights(dir);
+  for (const std::string& path : {daily, recovery}) {
+    std::error_code ignored;
+    if (std::filesystem::exists(path, ignored)) {
+      return crdt::Error(path +
+                         " is there already; it stays as it is. Choose another "
+                         "--operator-dir");
+    }
+  }
+  crdt::Rng rng(seed_from_system());
+  const OperatorKeys keys{gossip::draw_signing_seed(rng), gossip::draw_signing_seed(rng)};
+  const auto first = write_new_file(daily, line_of(keys.daily, keys.recovery));
+  if (!first) return first.error();
+  const auto second = write_new_file(recovery, line_of(keys.recovery, keys.daily));
+  if (!second) return second.error();
+  return keys;
+}
+
+crdt::Result<OperatorKey> read_operator_key(const std::string& file) {
+  const auto text = read_first_line(file);
+  if (!text) return text.error();
+  std::istringstream words(*text);
+  std::string word;
+  words >> word;
+  const auto seed = gossip::signing_seed_from_hex(word);
+  if (!seed) {
+    return crdt::Error(file + " holds no operator key; muster init --operator-dir makes one");
+  }
+  OperatorKey key{*seed, {verify_key_of(*seed)}};
+  while (words >> word) {
+    const auto other = gossip::verify_key_from_hex(word);
+    if (!other) return crdt::Error(file + " is damaged behind its first key");
+    key.operators.insert(*other);
+  }
+  return {boost::system::in_place_value, std::move(key)};
+}
+
+void add_operator_option(CLI::App& command, std::string& file) {
+  command
+      .add_option("--operator-key", file,
+                  "the operator's key; muster init --operator-dir makes it, and it stays here")
+      ->required();
+}
+
+}  // namespace node::cli

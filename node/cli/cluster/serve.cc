@@ -1,0 +1,129 @@
+#include "node/cli/cluster/serve.h"
+
+#include <fcntl.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <CLI/CLI.hpp>
+#include <csignal>
+#include <exception>
+#include <iostream>
+#include <memory>
+#include <string>
+
+#include "node/config/config.h"
+#include "node/os/log.h"
+#include "node/os/rights.h"
+#include "node/server/server.h"
+
+namespace node::cli {
+namespace {
+
+constexpr int kStdout = STDOUT_FILENO;
+
+struct ServeOptions {
+  std::string config;
+  int ready_fd = kStdout;
+  bool accept_restored = false;
+};
+
+void prepare_process() {
+  // A broken pipe and a file-size limit are errors of one write, not the end of the node.
+  std::signal(SIGPIPE, SIG_IGN);
+  std::signal(SIGXFSZ, SIG_IGN);
+  // Connections are bounded by the configuration, not by the shell's habit of 1024 descriptors.
+  rlimit descriptors{};
+  if (::getrlimit(RLIMIT_NOFILE, &descriptors) != 0) return;
+  descriptors.rlim_cur = descriptors.rlim_max;
+  ::setrlimit(RLIMIT_NOFILE, &descriptors);
+}
+
+// Whoever started the node waits for this line: from here on all listeners answer.
+void say_listening(const ServeOptions& options, const std::string& addresses,
+                   bool log_on_terminal) {
+  const std::string line = "listening " + addresses + "\n";
+  if (options.ready_fd == kStdout) {
+    const bool logged = log_on_terminal && ::isatty(kStdout) == 1;  // Then it has been read there.
+    if (!logged) std::cout << line << std::flush;
+    return;
+  }
+  if (::write(options.ready_fd, line.data(), line.size()) < 0) {
+    // Nobody waits any more; the node serves all the same.
+  }
+  ::close(options.ready_fd);
+}
+
+// A peer talks to everybody, and the owner of its folder would tell root what to read and write.
+crdt::Result<void> refuse_root(const ServeOptions& options, const std::string& path) {
+  const std::string owner = other_owner_of(path);
+  if (owner.empty()) return {};
+  return crdt::Error(path + " is not root's, so root does not serve it; its owner does: sudo -u " +
+                     owner + " muster serve --config " + options.config +
+                     (options.accept_restored ? " --accept-restored" : ""));
+}
+
+int serve(const ServeOptions& options) {
+  if (options.ready_fd != kStdout && ::fcntl(options.ready_fd, F_GETFD) < 0) {
+    return failed(crdt::Error("--ready-fd names no open descriptor; leave it out, or open it as "
+                              "in: muster serve ... --ready-fd 3 3>FILE"),
+                  kUnusable);
+  }
+  prepare_process();
+  if (const auto own = refuse_root(options, options.config); !own) {
+    return failed(own.error(), kUnusable);
+  }
+  auto config = load_config(options.config);
+  if (!config) return failed(config.error(), kUnusable);
+  if (const auto own = refuse_root(options, config->data_dir); !own) {
+    return failed(own.error(), kUnusable);
+  }
+  config->accept_restored = options.accept_restored;
+  const auto log = Log::open(config->log);
+  if (!log) return failed(log.error(), kUnusable);
+  for (const std::string& warning : config->warnings) (*log)->write(Level::kWarning, warning);
+  const auto server = Server::open(*config, **log);
+  if (!server) {
+    const StartFailure& failure = server.error();
+    if (!config->log.file.empty()) (*log)->write(Level::kError, failure.error.message);
+    return failed(failure.error, failure.lasts ? kUnusable : kFailed);
+  }
+  const std::string addresses = "slack=" + (*server)->slack_address() +
+                                " admin=" + (*server)->admin_address() +
+                                " peers=" + (*server)->peers_address();
+  (*log)->write(Level::kInfo, "listening: " + config->replica.name + " of " +
+                                  config->replica.gossip.cluster + ", " + addresses);
+  const bool shown = config->log.file.empty() && (*log)->writes(Level::kInfo);
+  say_listening(options, addresses, shown && ::isatty(STDERR_FILENO) == 1);
+  try {
+    (*server)->run();
+  } catch (const std::exception& error) {
+    (*log)->write(Level::kError, std::string("this peer cannot go on: ") + error.what());
+    throw;
+  }
+  (*log)->write(Level::kInfo, "stopped");
+  return kDone;
+}
+
+}  // namespace
+
+void add_serve(CLI::App& app, Action& action) {
+  auto options = std::make_shared<ServeOptions>();
+  CLI::App* command = app.add_subcommand("serve", "run one peer until SIGTERM or ctrl-C");
+  command->add_option("--config", options->config, "its configuration (muster init makes one)")
+      ->required();
+  command->add_option(
+      "--ready-fd", options->ready_fd,
+      "write the line that begins with \"listening\" to this descriptor, not to stdout");
+  command->add_flag("--accept-restored", options->accept_restored,
+                    "serve a restored or copied store at once, although no other peer has brought "
+                    "what it may lack; for the last copy there is");
+  command->footer(
+      "SIGTERM drains first: for drain_ms of the configuration /readyz says 503, so that load\n"
+      "balancers look elsewhere, and everything is served. A second one, or ctrl-C, skips that.\n"
+      "Exit code 2: the line, the configuration or the store is wrong. 1: what it needs was not\n"
+      "there (an address in use, room on a disk), so it is worth another start.\n"
+      "\nExample:\n  muster serve --config /var/lib/muster/config.json");
+  command->callback([options, &action] { action = [options] { return serve(*options); }; });
+}
+
+}  // namespace node::cli

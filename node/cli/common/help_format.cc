@@ -1,0 +1,45 @@
+#include "node/cli/common/help_format.h"
+
+#include <sstream>
+
+namespace node::cli {
+
+// What an option excludes its description says; CLI11 would push that to a line of its own for it.
+std::string HelpFormat::make_option_opts(const CLI::Option* option) const {
+  const std::string all = Formatter::make_option_opts(option);
+  return all.substr(0, all.find(" Excludes:"));
+}
+
+std::string HelpFormat::make_option_desc(const CLI::Option* option) const {
+  return broken(option->get_description());
+}
+
+std::string HelpFormat::make_subcommand(const CLI::App* command) const {
+  std::ostringstream out;
+  CLI::detail::format_help(out, command->get_name(), broken(command->get_description()),
+                           get_column_width());
+  return out.str();
+}
+
+std::string HelpFormat::make_expanded(const CLI::App* group) const {
+  std::string out = "\n" + group->get_description() + " (one of these):\n";
+  for (const CLI::Option* option : group->get_options()) out += make_option(option, false);
+  return out;
+}
+
+// Descriptions stand behind the column of names.
+std::string HelpFormat::broken(const std::string& description) const {
+  const std::size_t room = kColumnsMax - get_column_width();
+  std::istringstream words(description);
+  std::string out;
+  std::size_t used = 0;
+  for (std::string word; words >> word;) {
+    const bool fits = used + 1 + word.size() <= room;
+    if (used > 0) out += fits ? ' ' : '\n';
+    used = (used > 0 && fits ? used + 1 : 0) + word.size();
+    out += word;
+  }
+  return out;
+}
+
+}  // namespace node::cli

@@ -1,0 +1,24 @@
+// StorePlace: which store a command is about: a folder, or the configuration that names it.
+#pragma once
+
+#include <string>
+
+#include "crdt/base/result.h"
+#include "node/cli/common/command.h"
+#include "node/config/config.h"
+
+namespace node::cli {
+
+struct PlaceOptions {
+  std::string config;
+  std::string data;
+};
+
+// Adds --config and --data, of which a line needs one. `options` outlives `command`.
+void add_place_options(CLI::App& command, PlaceOptions& options);
+
+// Finds the store, and becomes its owner (node/os/rights.h): what else the line names is opened
+// before. With --data, cluster and node are empty.
+[[nodiscard]] crdt::Result<StorePlace> enter_place(const PlaceOptions& options);
+
+}  // namespace node::cli

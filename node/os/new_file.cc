@@ -1,0 +1,182 @@
+#include "node/os/new_file.h"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <chrono>
+#include <csignal>
+#include <cstring>
+#include <filesystem>
+#include <thread>
+
+#include "node/disk/lmdb_create.h"
+#include "node/os/disk_full.h"
+#include "node/os/rights.h"
+
+namespace node {
+namespace {
+
+using namespace std::chrono_literals;
+
+// Small enough that a node's own fsync on the same disk never waits for much of this.
+constexpr std::uint64_t kSyncEvery = 4 << 20;
+
+constexpr std::chrono::milliseconds kLookEvery{10};
+constexpr std::chrono::seconds kLeavesWithin{2};
+
+// 0 where `path` names the open file. Whoever tries again at once may have another one there.
+int compare(const std::string& path, int descriptor) {
+  struct stat there {};
+  struct stat same {};
+  if (::lstat(path.c_str(), &there) != 0 || ::fstat(descriptor, &same) != 0) return errno;
+  return there.st_ino == same.st_ino && there.st_dev == same.st_dev ? 0 : EEXIST;
+}
+
+int remove_if_same(const std::string& path, int descriptor) {
+  if (const int code = compare(path, descriptor)) return code;
+  return ::unlink(path.c_str()) == 0 ? 0 : errno;
+}
+
+// Whether somebody writes it, or is about to remove it: not where they were killed a moment ago.
+bool is_held(int file) {
+  for (auto waited = 0ms; waited < kLeavesWithin; waited += kLookEvery) {
+    if (::flock(file, LOCK_EX | LOCK_NB) == 0) return false;
+    if (errno != EWOULDBLOCK) return false;  // Its disk knows no locks.
+    std::this_thread::sleep_for(kLookEvery);
+  }
+  return true;
+}
+
+// Removes what an earlier attempt left. 0, or why not.
+int clear(const std::string& unfinished) {
+  const int left = ::open(unfinished.c_str(), O_RDWR | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+  if (left < 0) return ::unlink(unfinished.c_str()) == 0 || errno == ENOENT ? 0 : errno;
+  const int code = is_held(left) ? EBUSY : remove_if_same(unfinished, left);
+  ::close(left);
+  return code == ENOENT ? 0 : code;
+}
+
+}  // namespace
+
+NewFile::~NewFile() {
+  if (descriptor_ >= 0) ::close(descriptor_);
+  if (keeper_ <= 0) return;
+  // Not only closed: a later child of this process may hold it open, too.
+  ::shutdown(orders_, SHUT_RDWR);
+  ::close(orders_);
+  ::waitpid(keeper_, nullptr, 0);
+}
+
+crdt::Error NewFile::failed(const char* doing) const {
+  const int code = errno;
+  std::string what = std::string("cannot ") + doing + " " + path_ + ": " + std::strerror(code);
+  if (is_disk_full(code)) {
+    what += "; nothing is left of it, free some space or choose another place";
+  }
+  return crdt::Error(what);
+}
+
+crdt::Result<void> NewFile::open(const std::string& path) {
+  path_ = path;
+  unfinished_ = path + ".unfinished";
+  {
+    const RightsAt rights(path);
+    if (is_taken(path)) {
+      return crdt::Error(path + " is there already; it stays as it is. Choose another name");
+    }
+    if (const int code = clear(unfinished_)) {
+      errno = code;
+      return failed("replace what an earlier attempt left of");
+    }
+    descriptor_ = ::open(unfinished_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    if (descriptor_ < 0) return failed("make");
+    static_cast<void>(::flock(descriptor_, LOCK_EX | LOCK_NB));  // The keeper's, too.
+  }
+  return start_keeper() ? crdt::Result<void>() : failed("make");
+}
+
+bool NewFile::start_keeper() {
+  std::array<int, 2> ends{};
+  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) return false;
+  orders_ = ends[0];
+  keeper_ = ::fork();
+  if (keeper_ == 0) {
+    ::close(orders_);
+    keep(ends[1]);
+  }
+  ::close(ends[1]);
+  int code = ECHILD;
+  if (keeper_ > 0) static_cast<void>(::recv(orders_, &code, sizeof code, MSG_WAITALL));
+  errno = code;
+  return code == 0;
+}
+
+// Nothing that the peer can reach tells this process more than an Order.
+void NewFile::keep(int orders) const noexcept {
+  sigset_t all{};
+  ::sigfillset(&all);
+  ::sigprocmask(SIG_SETMASK, &all, nullptr);  // Ctrl-C is for the writer.
+  int code = 0;
+  try {
+    become_owner_of(path_);
+  } catch (const std::exception&) {
+    code = EPERM;
+  }
+  Order order{};
+  while (::write(orders, &code, sizeof code) == sizeof code && code != EPERM &&
+         ::read(orders, &order, sizeof order) == sizeof order) {
+    if (order == Order::kRemove) {
+      code = remove_if_same(path_, descriptor_);
+    } else {
+      code = compare(unfinished_, descriptor_);
+      if (code == 0) code = publish_file(unfinished_, path_);
+    }
+  }
+  remove_if_same(unfinished_, descriptor_);
+  ::_exit(0);
+}
+
+int NewFile::ask_keeper(Order order) const {
+  int code = 0;
+  const bool answered = ::send(orders_, &order, sizeof order, MSG_NOSIGNAL) == sizeof order &&
+                        ::recv(orders_, &code, sizeof code, MSG_WAITALL) == sizeof code;
+  return answered ? code : ECHILD;
+}
+
+crdt::Result<void> NewFile::write(std::string_view bytes) {
+  while (!bytes.empty()) {
+    const ssize_t done = ::write(descriptor_, bytes.data(), bytes.size());
+    if (done < 0 && errno == EINTR) continue;
+    if (done < 0) return failed("write");
+    bytes.remove_prefix(static_cast<std::size_t>(done));
+    bytes_ += static_cast<std::uint64_t>(done);
+    unsynced_ += static_cast<std::uint64_t>(done);
+  }
+  if (unsynced_ < kSyncEvery) return {};
+  unsynced_ = 0;
+  return ::fdatasync(descriptor_) == 0 ? crdt::Result<void>() : failed("write");
+}
+
+crdt::Result<void> NewFile::finish() {
+  if (::fsync(descriptor_) != 0) return failed("write");
+  if (const int code = ask_keeper(Order::kPublish)) {
+    errno = code;
+    return failed("make");
+  }
+  return {};
+}
+
+void NewFile::take_back() { static_cast<void>(ask_keeper(Order::kRemove)); }
+
+bool is_taken(const std::string& path) {
+  std::error_code ignored;
+  return std::filesystem::exists(std::filesystem::symlink_status(path, ignored));
+}
+
+}  // namespace node

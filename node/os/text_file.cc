@@ -1,0 +1,96 @@
+#include "node/os/text_file.h"
+
+#include <fcntl.h>
+#include <pwd.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+
+namespace node {
+namespace {
+
+crdt::Error failed(const char* what, const std::string& path) {
+  return crdt::Error(std::string("cannot ") + what + " " + path + ": " + std::strerror(errno));
+}
+
+std::string user_name() {
+  const passwd* user = ::getpwuid(::geteuid());
+  return user != nullptr ? user->pw_name : std::to_string(::geteuid());
+}
+
+bool write_all(int descriptor, std::string_view text) {
+  while (!text.empty()) {
+    const ssize_t count = ::write(descriptor, text.data(), text.size());
+    if (count < 0 && errno == EINTR) continue;
+    if (count < 0) return false;
+    text.remove_prefix(static_cast<std::size_t>(count));
+  }
+  return ::fsync(descriptor) == 0;
+}
+
+}  // namespace
+
+crdt::Result<TextFile> read_text_file(const std::string& path) {
+  // Without O_NONBLOCK a pipe would hold up whoever looks, until somebody writes to it.
+  const int descriptor = ::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+  if (descriptor < 0) {
+    const bool forbidden = errno == EACCES;
+    crdt::Error error = failed("read", path);
+    if (forbidden) error.message += " for user " + user_name();
+    return error;
+  }
+  TextFile file;
+  struct stat info {};
+  if (::fstat(descriptor, &info) == 0) file.world_readable = (info.st_mode & S_IROTH) != 0;
+  if (!S_ISREG(info.st_mode)) {
+    ::close(descriptor);
+    return crdt::Error("cannot read " + path + ": it is no regular file");
+  }
+  file.text.resize(kTextFileBytesMax + 1);
+  std::size_t got = 0;
+  ssize_t count = 0;
+  do {
+    count = ::read(descriptor, file.text.data() + got, file.text.size() - got);
+    if (count > 0) got += static_cast<std::size_t>(count);
+  } while (got < file.text.size() && (count > 0 || (count < 0 && errno == EINTR)));
+  const int error = errno;
+  ::close(descriptor);
+  errno = error;
+  if (count < 0) return failed("read", path);
+  if (got > kTextFileBytesMax) return crdt::Error(path + " is too large to be what it should be");
+  file.text.resize(got);
+  file.text.shrink_to_fit();  // Secrets are kept for as long as the process runs.
+  return file;
+}
+
+std::string_view without_end_space(std::string_view text) {
+  return text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
+}
+
+crdt::Result<void> write_new_file(const std::string& path, std::string_view text) {
+  const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+  if (descriptor < 0) return failed("write", path);
+  const bool written = write_all(descriptor, text);
+  const int error = errno;
+  ::close(descriptor);
+  if (written) return {};
+  ::unlink(path.c_str());
+  errno = error;
+  return failed("write", path);
+}
+
+crdt::Result<void> replace_file(const std::string& path, std::string_view text) {
+  const std::string unfinished = path + ".new";
+  if (::unlink(unfinished.c_str()) != 0 && errno != ENOENT) return failed("replace", unfinished);
+  const auto written = write_new_file(unfinished, text);
+  if (!written) return written;
+  if (std::rename(unfinished.c_str(), path.c_str()) == 0) return {};
+  const crdt::Error error = failed("replace", path);
+  ::unlink(unfinished.c_str());
+  return error;
+}
+
+}  // namespace node

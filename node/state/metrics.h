@@ -1,0 +1,14 @@
+// A peer's Status for Prometheus.
+#pragma once
+
+#include <string>
+
+#include "node/state/status.h"
+
+namespace node {
+
+// The text exposition format, version 0.0.4: every metric with its help and its type, and every
+// name begins with "muster_". What is not known is left out.
+[[nodiscard]] std::string to_prometheus(const Status& status);
+
+}  // namespace node

@@ -1,0 +1,157 @@
+#include "node/state/status.h"
+
+#include "crdt/base/bytes.h"
+#include "node/core/version.h"
+#include "node/state/retention.h"
+#include "slack/text/json_writer.h"
+
+namespace node {
+namespace {
+
+std::string hex(std::uint64_t value) { return crdt::to_hex(crdt::big_endian(value)); }
+
+void count(slack::JsonWriter& json, std::string_view name, std::uint64_t value) {
+  json.key(name).number(static_cast<std::int64_t>(value));
+}
+
+void write(slack::JsonWriter& json, const SystemFacts& system) {
+  json.begin_object();
+  count(json, "store_bytes", system.store_bytes);
+  count(json, "disk_free_bytes", system.disk_free_bytes);
+  count(json, "disk_bytes", system.disk_bytes);
+  count(json, "disk_reserve_bytes", system.disk_reserve_bytes);
+  count(json, "journal_pages", system.journal_pages);
+  count(json, "commits", system.commits);
+  count(json, "descriptors", system.descriptors);
+  count(json, "descriptors_max", system.descriptors_max);
+  count(json, "memory_bytes", system.memory_bytes);
+  count(json, "link_bytes_sent", system.link_bytes_sent);
+  count(json, "link_bytes_received", system.link_bytes_received);
+  json.end_object();
+}
+
+void write(slack::JsonWriter& json, const gossip::PeerStatus& peer) {
+  json.begin_object();
+  json.field("name", peer.name).field("address", peer.address).field("state", peer.state);
+  json.key("their_cursor").number(static_cast<std::int64_t>(peer.their_cursor));
+  json.key("our_cursor").number(static_cast<std::int64_t>(peer.our_cursor));
+  if (!peer.lag_unknown) json.key("lag").number(static_cast<std::int64_t>(peer.lag));
+  if (!peer.lag_unknown && peer.lag > 0) json.key("lag_seconds").number(peer.lag_age.count());
+  json.field("member", peer.member);
+  json.key("member_for_s").number(static_cast<std::int64_t>(peer.member_for.count()));
+  json.key("incarnation").number(static_cast<std::int64_t>(peer.incarnation));
+  if (!peer.trouble.empty()) json.field("trouble", peer.trouble);
+  if (peer.lies > 0) json.key("lies").number(static_cast<std::int64_t>(peer.lies));
+  if (peer.doubled) json.key("doubled").boolean(true);
+  if (peer.other_signing_secret) json.key("other_signing_secret").boolean(true);
+  if (peer.other_cluster_secret) json.key("other_cluster_secret").boolean(true);
+  if (peer.skipped > 0) count(json, "skipped_messages", peer.skipped);
+  json.key("catching_up").boolean(peer.catching_up);
+  if (peer.letter != 0) json.field("letter", std::string_view(&peer.letter, 1));
+  if (!peer.software.empty()) json.field("software", peer.software);
+  if (peer.keep_days > 0) json.key("retention_days").number(peer.keep_days);
+  json.field("public_key", gossip::to_hex(peer.public_key));
+  json.end_object();
+}
+
+void write(slack::JsonWriter& json, const RetentionStatus& retention) {
+  json.begin_object();
+  json.key("days").number(retention.keep / std::chrono::hours(24));
+  if (retention.before != crdt::WallTime{}) json.field("since", date_text(retention.before));
+  if (retention.oldest) json.field("oldest", date_text(*retention.oldest));
+  if (retention.documents > 0) count(json, "forgotten", retention.documents);
+  if (!retention.waits_for.empty()) {
+    json.key("waits_for").begin_array();
+    for (const std::string& name : retention.waits_for) json.string(name);
+    json.end_array();
+  }
+  if (retention.waits_for_slack) json.key("waits_for_slack").boolean(true);
+  json.end_object();
+}
+
+void write(slack::JsonWriter& json, const BoardStatus& boards) {
+  json.begin_object();
+  json.key("kept").boolean(boards.kept);
+  if (!boards.kept) json.field("why_not", "no bot token is configured");
+  count(json, "waiting", boards.waiting);
+  if (!boards.refused.empty()) {
+    json.key("refused").begin_object();
+    for (const auto& [where, error] : boards.refused) json.field(where, error);
+    json.end_object();
+  }
+  json.end_object();
+}
+
+}  // namespace
+
+std::map<std::string, std::uint64_t> Counters::by_name() const {
+  return {{"admin_refused", admin_refused},
+          {"changes", changes},
+          {"http_requests", http_requests},
+          {"peer_warnings", peer_warnings},
+          {"replies_before_every_peer_had_the_change", replies_before_every_peer_had_the_change},
+          {"slack_commands", slack_commands},
+          {"slack_events", slack_events},
+          {"slack_forged", slack_forged},
+          {"slack_presses", slack_presses},
+          {"slack_rejected", slack_rejected},
+          {"slack_retries", slack_retries},
+          {"slack_untimely", slack_untimely},
+          {"timeline_events", timeline_events}};
+}
+
+std::string to_json(const Status& status) {
+  std::string out;
+  slack::JsonWriter json(out);
+  json.begin_object();
+  json.field("name", status.name);
+  json.field("software", "muster " + std::string(kVersion));
+  json.key("ready").boolean(status.not_ready.empty());
+  if (!status.not_ready.empty()) json.field("not_ready", status.not_ready);
+  json.field("replica", hex(status.run.value)).field("run", hex(status.run.value));
+  json.key("log_head").number(static_cast<std::int64_t>(status.log_head));
+  json.key("documents").number(static_cast<std::int64_t>(status.digest.documents));
+  json.key("records").number(static_cast<std::int64_t>(status.digest.records));
+  json.field("state_hash", hex(status.digest.hash));
+  json.key("read_only").boolean(status.read_only);
+  json.key("complete").boolean(status.complete);
+  json.field("catching_up", status.catching_up);
+  json.key("rollbacks_found").number(static_cast<std::int64_t>(status.rollbacks_found));
+  if (status.doubled) json.key("doubled").boolean(true);
+  if (!status.stranger.empty()) json.field("stranger", status.stranger);
+  json.key("damage_found").number(static_cast<std::int64_t>(status.damage.found));
+  json.key("damage_healed").number(static_cast<std::int64_t>(status.damage.healed));
+  json.key("damage_lost").number(static_cast<std::int64_t>(status.damage.lost));
+  json.key("unreadable").number(static_cast<std::int64_t>(status.unreadable));
+  if (status.conflicts) {
+    json.key("conflicts").number(static_cast<std::int64_t>(*status.conflicts));
+  }
+  if (status.clock_ahead) json.key("clock_ahead_ms").number(status.clock_ahead->count());
+  json.field("letter", std::string_view(&status.letter, 1));
+  if (!status.member_state.empty()) json.field("member_state", status.member_state);
+  if (!status.member_name.empty()) json.field("member_name", status.member_name);
+  json.key("peers").begin_array();
+  for (const gossip::PeerStatus& peer : status.peers) write(json, peer);
+  json.end_array();
+  if (!status.roster_refused.empty()) {
+    json.key("roster_refused").begin_array();
+    for (const std::string& refusal : status.roster_refused) json.string(refusal);
+    json.end_array();
+  }
+  json.key("retention");
+  write(json, status.retention);
+  json.key("boards");
+  write(json, status.boards);
+  if (status.system) {
+    json.key("system");
+    write(json, *status.system);
+  }
+  json.key("counters").begin_object();
+  for (const auto& [name, value] : status.counters) {
+    json.key(name).number(static_cast<std::int64_t>(value));
+  }
+  json.end_object().end_object();
+  return out;
+}
+
+}  // namespace node

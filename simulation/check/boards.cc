@@ -1,0 +1,122 @@
+#include "simulation/check/boards.h"
+
+#include <algorithm>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <vector>
+
+#include "crdt/repository/repository.h"
+#include "slack/incident/model/tasks.h"
+#include "slack/incident/view/board.h"
+
+namespace simulation {
+namespace {
+
+using nlohmann::json;
+
+// Everything but when it was drawn, and by whom where the cluster is not whole.
+json lasting(const std::string& blocks, bool whole) {
+  json all = json::parse(blocks);
+  json& foot = all.back();
+  if (!whole) {
+    foot = nullptr;
+    return all;
+  }
+  std::string text = foot.dump();
+  foot = text.substr(0, text.find("<!date"));
+  return all;
+}
+
+// What is wrong with one board; empty where nothing is.
+std::string judge(const ChannelMessage& board, const crdt::Document& document, std::size_t peers) {
+  if (!board.pinned) return "has a board that is not pinned";
+  slack::incident::Outlook outlook;
+  outlook.peers = outlook.seen = peers;
+  const auto drawn =
+      slack::incident::draw_board(document, slack::incident::StatusSet::standard(), outlook);
+  const json shown = lasting(board.blocks, peers > 0);
+  const json wanted = lasting(drawn.text.blocks, peers > 0);
+  if (shown == wanted) return "";
+  return "shows " + shown.dump() + " instead of " + wanted.dump();
+}
+
+std::string judge(const std::vector<const ChannelMessage*>& boards, const crdt::Document& document,
+                  const BoardsWanted& wanted) {
+  const std::size_t tasks = slack::incident::read_tasks(document).tasks.size();
+  if (boards.empty()) return tasks == 0 ? "" : "has no board";
+  if (boards.size() > 1 && !wanted.channels) {
+    return "has " + std::to_string(boards.size()) + " boards";
+  }
+  std::string wrong;
+  for (const ChannelMessage* board : boards) {
+    wrong = judge(*board, document, wanted.peers);
+    if (wrong.empty()) break;
+  }
+  return wrong;
+}
+
+}  // namespace
+
+std::set<std::string, std::less<>> channels_after_loss(const Plan& plan) {
+  std::set<std::string, std::less<>> channels;
+  const bool silent = std::any_of(plan.faults.begin(), plan.faults.end(), falls_silent);
+  for (const Command& command : plan.commands) {
+    if (silent && command.at > plan.options.length) channels.insert(command.channel);
+  }
+  return channels;
+}
+
+std::string wrong_board(const SlackWebApi& slack, node::Store& store, const BoardsWanted& wanted) {
+  const std::string prefix = std::string("channel/") + SlackWebApi::kTeam + "/";
+  std::string wrong;
+  crdt::Repository repository;
+  repository.use(store.begin());
+  const auto read =
+      repository.scan_documents([&](const std::string& key, const crdt::Document& document) {
+        if (!wrong.empty() || !key.starts_with(prefix)) return;
+        const std::string channel = key.substr(prefix.size());
+        if (wanted.channels && !wanted.channels->contains(channel)) return;
+        std::vector<const ChannelMessage*> boards;
+        for (const ChannelMessage& message : slack.messages(channel)) {
+          if (!message.metadata.empty()) boards.push_back(&message);
+        }
+        const std::string found = judge(boards, document, wanted);
+        if (!found.empty()) wrong.append(channel).append(" ").append(found);
+      });
+  store.abort();
+  return read ? wrong : read.error().message;
+}
+
+std::string block_beside(const SlackWebApi& slack, std::string_view channel,
+                         std::string_view value) {
+  for (const ChannelMessage& message : slack.messages(channel)) {
+    if (message.metadata.empty() || message.blocks.empty()) continue;
+    for (const json& block : json::parse(message.blocks)) {
+      if (!block.contains("elements")) continue;
+      for (const json& element : block["elements"]) {
+        if (element.value("value", "") == value) return block.value("block_id", "");
+      }
+    }
+  }
+  return "";
+}
+
+std::size_t told_alone(const SlackWebApi& slack, std::string_view channel, std::string_view user) {
+  const auto& messages = slack.messages(channel);
+  return static_cast<std::size_t>(
+      std::count_if(messages.begin(), messages.end(),
+                    [&](const ChannelMessage& message) { return message.seen_by == user; }));
+}
+
+std::string posted_twice(const SlackWebApi& slack) {
+  std::map<std::string, std::string> seen;  // By metadata: where it was posted.
+  for (const SlackWebApi::Posted& posted : slack.posted()) {
+    if (posted.metadata.empty()) continue;
+    const std::string where = posted.channel + " at " + posted.ts;
+    const auto [first, fresh] = seen.emplace(posted.metadata, where);
+    if (!fresh) return posted.metadata + " in " + first->second + " and in " + where;
+  }
+  return "";
+}
+
+}  // namespace simulation

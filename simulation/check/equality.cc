@@ -1,0 +1,55 @@
+#include "simulation/check/equality.h"
+
+#include <optional>
+
+#include "simulation/cluster/store_view.h"
+
+namespace simulation {
+
+bool equal(Cluster& cluster, const std::vector<NodeIndex>& nodes) {
+  std::optional<crdt::StoreDigest> first;
+  for (const NodeIndex node : nodes) {
+    const auto digest = digest_of(cluster.store(node));
+    if (!digest || (first && *first != *digest)) return false;
+    first = digest;
+  }
+  return true;
+}
+
+std::string unlinked(const Cluster& cluster, const std::vector<NodeIndex>& nodes) {
+  std::string text;
+  if (cluster.sparse()) return text;  // Each links with a few.
+  for (const NodeIndex a : nodes) {
+    for (const NodeIndex b : nodes) {
+      if (a >= b || cluster.network().linked(a, b)) continue;
+      text.append(text.empty() ? "not linked:" : ",").append(" ");
+      text.append(1, letter_of(a)).append(" and ").append(1, letter_of(b));
+    }
+  }
+  return text.empty() ? text : text + ";";
+}
+
+std::string differences(Cluster& cluster, const std::vector<NodeIndex>& nodes) {
+  std::string text = unlinked(cluster, nodes);
+  if (text.empty()) text = "all linked;";
+  for (const NodeIndex node : nodes) {
+    const auto digest = digest_of(cluster.store(node));
+    text += std::string(" ") + letter_of(node) + " holds ";
+    text += !digest ? "a damaged log"
+                    : std::to_string(digest->documents) + " documents and " +
+                          std::to_string(digest->records) + " records, hash " +
+                          std::to_string(digest->hash % 10'000);
+    text += ";";
+  }
+  const StoreView first = view_of(cluster.store(nodes.front()));
+  for (const NodeIndex node : nodes) {
+    const std::string differs = first_difference(first, view_of(cluster.store(node)));
+    if (differs.empty()) continue;
+    text.append(" ").append(1, letter_of(nodes.front())).append(" and ");
+    text.append(1, letter_of(node)).append(" differ in ").append(differs);
+    return text;
+  }
+  return text;
+}
+
+}  // namespace simulation

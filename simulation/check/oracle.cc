@@ -1,0 +1,278 @@
+#include "simulation/check/oracle.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include "crdt/types/handled_set.h"
+#include "simulation/check/effects_asked.h"
+#include "simulation/check/task_paths.h"
+#include "slack/fake/workspace.h"
+#include "slack/incident/grammar/grammar.h"
+#include "slack/incident/grammar/status_set.h"
+#include "slack/incident/model/tasks.h"
+
+namespace simulation {
+namespace {
+
+// Before the value that stands, of two that were asked for so.
+constexpr std::string_view kTie = " in the same second. Kept: ";
+
+// "12" of "*3 tasks* of 12".
+std::optional<std::size_t> tasks_known(std::string_view body) {
+  for (const std::string_view before : {"task* of ", "tasks* of "}) {
+    const std::size_t at = body.find(before);
+    if (at == std::string_view::npos) continue;
+    const std::string_view digits = body.substr(at + before.size());
+    std::size_t count = 0;
+    std::from_chars(digits.data(), digits.data() + digits.size(), count);
+    return count;
+  }
+  return std::nullopt;
+}
+
+// "7" of "7 !done", "done 7" and "7: text".
+std::optional<std::uint32_t> bare_number(const std::string& text) {
+  const auto command = slack::incident::parse(text, slack::incident::StatusSet::standard());
+  slack::incident::TaskRef ref;
+  if (const auto* update = std::get_if<slack::incident::Update>(&command)) ref = update->task;
+  const auto* finish = std::get_if<slack::incident::Finish>(&command);
+  if (finish != nullptr && finish->tasks.size() == 1) ref = finish->tasks.front();
+  return ref.number > 0 && ref.letter == 0 ? std::optional(ref.number) : std::nullopt;
+}
+
+}  // namespace
+
+Oracle::Oracle(const Plan& plan, Coverage& coverage, Verdict& verdict)
+    : plan_(plan), coverage_(coverage), verdict_(verdict) {
+  std::set<std::string> texts;
+  for (std::size_t i = 0; i < plan.commands.size(); ++i) {
+    const Command& command = plan.commands[i];
+    by_request_.emplace(SlackWorkspace::request_id(command.trigger), i);
+    for (const FieldAsked& field : effects_asked(command)) {
+      if (!field.path_end.ends_with("/text")) continue;
+      const bool fresh = texts.insert(field.value).second;
+      if (fresh && command.text.starts_with("add ")) created_.insert(field.value);
+      if (!fresh) created_.erase(field.value);
+    }
+  }
+}
+
+void Oracle::fail(Time at, std::string property, std::string detail) {
+  verdict_.fail({"safety", std::move(property), std::move(detail), at});
+}
+
+// --- what people see ---
+
+Oracle::Promise Oracle::sent(std::size_t index, NodeIndex node, std::uint64_t incarnation,
+                             std::int64_t signed_second) {
+  const Command& command = plan_.commands[index];
+  auto& stamps = stamps_[SlackWorkspace::request_id(command.trigger)];
+  const bool first = stamps.empty();
+  stamps.insert(signed_second);
+  ShownTasks& shown = shown_[{node, command.channel}];
+  if (shown.incarnation != incarnation) shown = ShownTasks{incarnation, 0, 0, {}};
+  return {incarnation, std::max(shown.added, shown.tasks_max), shown.numbers, first, false};
+}
+
+std::optional<std::uint32_t> Oracle::shared_number(std::size_t index) const {
+  const Command& command = plan_.commands[index];
+  const auto number = bare_number(command.text);
+  if (!number) return std::nullopt;
+  const auto found = numbered_.find({command.channel, *number});
+  return found != numbered_.end() && found->second > 1 ? number : std::nullopt;
+}
+
+void Oracle::answered(Time at, std::size_t index, NodeIndex node, std::uint64_t incarnation,
+                      const Promise& promise, std::string_view body, const Kept& kept) {
+  const Command& command = plan_.commands[index];
+  if (is_forgotten(index)) return;
+  check_tie(at, index, body);
+  check_offers(at, index, body);
+  const auto known = tasks_known(body);
+  const bool same_life = promise.incarnation == incarnation;
+  const auto where = [&] {
+    return " in " + command.channel + " on " + letter_of(node) + ", asked \"" + command.text + '"';
+  };
+  if (known && same_life && *known < promise.tasks) {
+    fail(at, "a peer shows again what it has shown",
+         std::to_string(*known) + " tasks" + where() + ", after " + std::to_string(promise.tasks));
+  }
+  for (const std::uint32_t number : same_life ? promise.numbers : std::set<std::uint32_t>{}) {
+    const std::string denial = "There is no task #" + std::to_string(number) + " in";
+    if (body.find(denial) == std::string_view::npos) continue;
+    fail(at, "a peer shows again what it has shown", "no task " + std::to_string(number) + where());
+  }
+  ShownTasks& shown = shown_[{node, command.channel}];
+  if (same_life && shown.incarnation == incarnation && known) {
+    shown.tasks_max = std::max(shown.tasks_max, *known);
+  }
+  const bool changed =
+      command.looked ? kept.here : SlackWorkspace::judge(200, body) == Answer::kChanged;
+  if (!changed) return;
+  compare_answers(index, node, incarnation, body);
+  const bool first = acknowledged_.try_emplace(index, at, node).second;
+  const auto label = SlackWorkspace::added_label(body);
+  if (same_life) check_answer(at, index, node, promise, kept);
+  if (label && labels_.try_emplace(index, *label).second) {
+    if (const auto number = number_in(*label)) ++numbered_[{command.channel, *number}];
+  }
+  if (!label || !same_life || shown.incarnation != incarnation) return;
+  if (first) ++shown.added;
+  if (const auto number = number_in(*label)) shown.numbers.insert(*number);
+}
+
+// But for the line that tells how things are just now. Where two nodes handled it, each has an
+// answer of its own: that shows in the end.
+void Oracle::compare_answers(std::size_t index, NodeIndex node, std::uint64_t incarnation,
+                             std::string_view body) {
+  if (body.find("Some peers are out of reach") != std::string_view::npos) return;
+  const Given given{incarnation, std::string(body)};
+  Given& before = given_.try_emplace({index, node}, given).first->second;
+  if (before.first != incarnation) before = given;
+  if (before == given) return;
+  answered_otherwise_.try_emplace(index,
+                                  " was answered " + before.second + " and then " + given.second);
+}
+
+// A change is kept out only by what was asked for later.
+void Oracle::check_tie(Time at, std::size_t index, std::string_view body) {
+  const std::size_t tie = body.find(kTie);
+  if (tie == std::string_view::npos) return;
+  const std::string_view kept = body.substr(tie + kTie.size());
+  if (kept.starts_with("<@")) return;  // Of people it does not say who asked.
+  const std::vector<FieldAsked> asked = effects_asked(plan_.commands[index]);
+  const bool own = std::any_of(asked.begin(), asked.end(), [&](const FieldAsked& field) {
+    constexpr std::size_t kMarkMax = 4;  // "!" or an opening quote.
+    return kept.substr(0, field.value.size() + kMarkMax).find(field.value) != kept.npos;
+  });
+  if (own) return;
+  fail(at, "of two changes in one second the one that came last stands",
+       words_of(plan_.commands[index]) + " was answered " + std::string(body));
+}
+
+// Whoever types what Muster offers instead is not asked the same again.
+void Oracle::check_offers(Time at, std::size_t index, std::string_view body) {
+  const Command& command = plan_.commands[index];
+  const bool asks = body.find("tasks are numbered") != std::string_view::npos;
+  if (!asks || body.find("`/ir " + command.text + '`') == std::string_view::npos) return;
+  fail(at, "what is offered leads on", words_of(command) + " was answered " + std::string(body));
+}
+
+void Oracle::check_answer(Time at, std::size_t index, NodeIndex node, const Promise& promise,
+                          const Kept& kept) {
+  const std::string what = words_of(plan_.commands[index]);
+  if (!kept.here) fail(at, "nothing is answered before it is stored", what);
+  if (kept.missing) {
+    fail(at, "a change answered at once is on every peer",
+         what + ", and " + letter_of(*kept.missing) + " does not have it");
+  }
+  if (!promise.asks) return;
+  fail(at, "of two tasks with one number Muster asks which",
+       what + ", and " + letter_of(node) + " changed one of them");
+}
+
+void Oracle::spread_late(Time at, std::size_t command, NodeIndex node) {
+  if (is_forgotten(command)) return;
+  fail(at, "in calm a change is soon on every peer",
+       words_of(plan_.commands[command]) + ", and " + letter_of(node) + " still does not have it");
+}
+
+void Oracle::unsettled(Time at, std::size_t command, NodeIndex node) {
+  if (is_forgotten(command)) return;
+  fail(at, "who sets a contested value settles it",
+       words_of(plan_.commands[command]) + ", and " + letter_of(node) + " left it contested");
+}
+
+void Oracle::pressed(std::size_t command, slack::incident::Seen seen) {
+  pressed_.emplace(command, std::move(seen));
+}
+
+void Oracle::untold(Time at, std::size_t command, NodeIndex node) {
+  if (is_forgotten(command)) return;
+  fail(at, "who presses a button in vain is told why",
+       words_of(plan_.commands[command]) + ", and " + letter_of(node) + " said nothing");
+}
+
+// --- what nodes store ---
+
+void Oracle::check_store(Time at, NodeIndex node, const StoreView& view, std::uint64_t replicas) {
+  for (const auto& [key, document] : view.documents) {
+    const std::string where = " in " + key + " on " + letter_of(node);
+    check_tasks(at, key, where, document);
+    if (!reminted_) check_dots(at, key, document);
+    if (!reminted_ && document.context.entries().size() > replicas) {
+      verdict_.fail({"bounds", "a vector has at most an entry for each Replica",
+                     std::to_string(document.context.entries().size()) + where, at});
+    }
+  }
+  check_timeline(at, std::string(" on ") + letter_of(node), view);
+}
+
+void Oracle::check_tasks(Time at, const std::string& key, const std::string& where,
+                         const DocumentView& document) {
+  // What was written to a task while it was forgotten is there, unseen, until the next purge.
+  const bool may_be_half = reminted_ || is_forgotten(key);
+  std::set<std::string_view> halves;
+  std::map<std::string_view, std::string_view> texts;
+  Labels labels;
+  const auto end = document.leaves.lower_bound(kPastTaskPaths);
+  for (auto leaf = document.leaves.lower_bound(kTaskPaths); leaf != end; ++leaf) {
+    const std::string_view path = leaf->first;
+    const std::string_view id = task_in(path);
+    if (!may_be_half && !document.leaves.contains(slack::incident::core_path(id))) {
+      fail(at, "no half task", "task " + std::string(id) + " has no core" + where);
+    }
+    if (leaf->second.size() > document.context.entries().size()) {
+      verdict_.fail(
+          {"bounds", "a path has at most a value for each writer", std::string(path) + where, at});
+    }
+    if (path.ends_with("/core")) {
+      for (const crdt::Leaf& core : leaf->second) check_label(at, where, id, core.value, labels);
+    }
+    if (!path.ends_with("/text")) continue;
+    for (const crdt::Leaf& text : leaf->second) {
+      const auto [held, fresh] = texts.try_emplace(text.value, id);
+      if (fresh || held->second == id) continue;
+      if (created_.contains(text.value)) {
+        fail(at, "nothing is done twice", "\"" + text.value + "\" is two tasks" + where);
+      } else {
+        coverage_.reach(Mark::kBareNumberMeantTwo);  // See the known limits.
+      }
+    }
+  }
+}
+
+// Where nobody forgot what it minted, a number and a letter are one task's.
+void Oracle::check_label(Time at, const std::string& where, std::string_view id,
+                         std::string_view value, Labels& labels) {
+  const auto core = slack::incident::decode_core(value);
+  if (!core || any_loss_ || letter_shared_) return;
+  const auto [held, fresh] = labels.try_emplace({core->number, core->letter}, id);
+  if (fresh || held->second == id) return;
+  fail(at, "a label is one task's",
+       "#" + std::to_string(core->number) + core->letter + " is two tasks" + where);
+}
+
+void Oracle::check_dots(Time at, const std::string& key, const DocumentView& document) {
+  for (const auto& [path, siblings] : document.leaves) {
+    for (const crdt::Leaf& leaf : siblings) {
+      const auto [held, fresh] = dots_.try_emplace({key, leaf.dot}, leaf);
+      if (fresh || held->second == leaf) continue;
+      fail(at, "every dot is unique", value_words("one dot is " + held->second.path, path, key));
+    }
+  }
+}
+
+void Oracle::check_timeline(Time at, const std::string& where, const StoreView& view) {
+  for (const auto& [request, count] : view.told()) {
+    const auto stamps = stamps_.find(request);
+    // Known limit: handled on both sides of a cut, a request has a record for each signature.
+    const std::size_t most = stamps == stamps_.end() ? 0 : stamps->second.size();
+    if (count <= most) continue;
+    fail(at, "nothing is done twice",
+         std::to_string(count) + " timeline records of one request that was signed " +
+             std::to_string(most) + " times" + where);
+  }
+}
+
+}  // namespace simulation

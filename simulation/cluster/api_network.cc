@@ -1,0 +1,140 @@
+#include "simulation/cluster/api_network.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <utility>
+
+#include "simulation/core/node_clock.h"
+#include "slack/outbound/api_body.h"
+#include "slack/text/json_reader.h"
+
+namespace simulation {
+namespace {
+
+constexpr Duration kWayMin = 20ms;   // One way, over the Internet.
+constexpr Duration kWayMean = 60ms;  // On top, and Slack's work.
+constexpr Duration kWayMax = 4s;     // Longer ones would meet the timeout by themselves.
+constexpr std::uint64_t kHundredPercent = 100;
+constexpr std::uint64_t kRetryAfterMax = 30;
+constexpr Duration kDecided = 100ms;  // What a node had decided by then leaves with its commit.
+
+}  // namespace
+
+ApiNetwork::ApiNetwork(const Options& options, Scheduler& scheduler, Coverage& coverage)
+    : scheduler_(scheduler), coverage_(coverage), weather_(options.nodes) {
+  for (NodeIndex node = 0; node < options.nodes; ++node) {
+    dice_.emplace_back(options.seed, "slack calls", node);
+  }
+}
+
+void ApiNetwork::clear_weather() { weather_.assign(weather_.size(), {}); }
+
+ApiNetwork::Fate ApiNetwork::draw_fate(NodeIndex from) {
+  const SlackWeather& weather = weather_[from];
+  Dice& dice = dice_[from];
+  if (weather.down) return dice.chance(1, 2) ? Fate::kLost : Fate::kRefused;
+  if (dice.chance(weather.limited_percent, kHundredPercent)) return Fate::kLimited;
+  if (dice.chance(weather.failed_percent, kHundredPercent)) {
+    return dice.chance(1, 4) ? Fate::kFailedDone : Fate::kFailed;
+  }
+  if (!dice.chance(weather.lost_percent, kHundredPercent)) return Fate::kReached;
+  return dice.chance(1, 2) ? Fate::kLostDone : Fate::kLost;
+}
+
+std::string ApiNetwork::limited_by(const node::ApiCall& call) {
+  std::string text(call.method);
+  if (call.method != "chat.postMessage") return text;
+  const auto arguments = slack::parse_json(call.body);
+  return arguments ? text + " in " + slack::string_at(*arguments, "channel") : text;
+}
+
+void ApiNetwork::call(NodeIndex from, std::uint64_t mind, node::ApiCall call, OnAnswer tell) {
+  ++calls_;
+  const Limited limited{from, mind, limited_by(call)};
+  const auto hushed = hushed_.find(limited);
+  const Time now = scheduler_.now();
+  const bool early =
+      hushed != hushed_.end() && now > hushed->second.from && now < hushed->second.until;
+  if (early && impatient_.empty()) {
+    impatient_ = std::string(1, letter_of(from)) + " calls " + std::get<2>(limited) + " " +
+                 to_text(hushed->second.until - now) + " too early";
+  }
+  const OnAnswer on_answer = [this, limited, tell = std::move(tell)](node::ApiAnswer answer) {
+    // A node's clock may be a hundredth too fast.
+    if (answer.status == 429) {
+      const Time heard = scheduler_.now();
+      hushed_[limited] = {heard + kDecided, heard + answer.retry_after * 98 / 100};
+    }
+    tell(std::move(answer));
+  };
+  Dice& dice = dice_[from];
+  const Fate fate = draw_fate(from);
+  Duration out = std::min(kWayMin + dice.exponential(kWayMean), kWayMax);
+  const Duration back = std::min(kWayMin + dice.exponential(kWayMean), kWayMax);
+  if (fate == Fate::kLost || fate == Fate::kLostDone) {
+    coverage_.reach(fate == Fate::kLost ? Mark::kCallLost : Mark::kCallDoneUnanswered);
+    scheduler_.after(kTimeout, [on_answer, id = call.call] { on_answer({id}); });
+    if (fate == Fate::kLost) return;
+    out += dice.between(0us, kDoneWithin - kWayMax);  // It lay somewhere on the way.
+  }
+  scheduler_.after(out, [this, call = std::move(call), fate, back, on_answer] {
+    arrive(call, fate, back, on_answer);
+  });
+}
+
+void ApiNetwork::arrive(const node::ApiCall& call, Fate fate, Duration back,
+                        const OnAnswer& on_answer) {
+  WebReply reply;
+  switch (fate) {
+    case Fate::kLimited: {
+      coverage_.reach(Mark::kCallLimited);
+      const auto wait = 1 + static_cast<std::uint64_t>(back.count()) % kRetryAfterMax;
+      reply = {429, std::chrono::seconds(wait), R"({"ok":false,"error":"ratelimited"})"};
+      break;
+    }
+    case Fate::kFailedDone:
+      static_cast<void>(perform(call));
+      [[fallthrough]];
+    case Fate::kFailed:
+      coverage_.reach(Mark::kCallFailed);
+      reply = {503, {}, "<html>Server Error</html>"};
+      break;
+    case Fate::kRefused:
+      reply.status = 0;
+      break;
+    case Fate::kLostDone:
+      static_cast<void>(perform(call));
+      return;  // Its end is on its way already.
+    default:
+      coverage_.reach(Mark::kCallAnswered);
+      reply = perform(call);
+  }
+  scheduler_.after(back, [on_answer, id = call.call, reply = std::move(reply)]() mutable {
+    on_answer({id, reply.status, reply.retry_after, std::move(reply.body)});
+  });
+}
+
+WebReply ApiNetwork::perform(const node::ApiCall& call) {
+  slack::ApiBody body = slack::api_body(call.method, call.body);
+  WebReply reply = slack_.call(kRunBegins + scheduler_.now(),
+                               {std::string(call.method), std::string("Bearer ") + kToken,
+                                std::string(body.content_type), std::move(body.bytes)});
+  if (reply.status == 429) ++limits_met_;
+  return reply;
+}
+
+void ApiNetwork::check_manners(Duration length, Verdict& verdict) const {
+  // Both sides of a cut call, and whoever takes over does not know what others have called.
+  constexpr std::uint64_t kLimitedMax = 10;
+  const Time now = scheduler_.now();
+  if (!impatient_.empty()) {
+    verdict.fail({"safety", "nobody calls before Slack allows it", impatient_, now});
+  }
+  if (limits_met_ * 10min > kLimitedMax * (10min + length)) {
+    verdict.fail({"bounds", "nodes keep to what Slack allows",
+                  std::to_string(limits_met_) + " calls were refused for that", now});
+  }
+}
+
+}  // namespace simulation

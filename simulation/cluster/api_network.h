@@ -1,0 +1,83 @@
+// ApiNetwork: the way from nodes to the pretend Slack and back, and what goes wrong there.
+//
+// Shape    as node/net/slack_client.h: each call is answered once, with status 0 where nothing came in
+//          time. What a node has called is on its way, whether the node lives or not.
+// Laws     what was called is done within kDoneWithin or never: sometimes when nobody waits for the
+//          answer any more.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "node/core/effects.h"
+#include "simulation/core/coverage.h"
+#include "simulation/core/dice.h"
+#include "simulation/core/failure.h"
+#include "simulation/core/scheduler.h"
+#include "simulation/plan/plan.h"
+#include "slack/fake/web_api.h"
+
+namespace simulation {
+
+// What Slack does to one node's calls, and what the way there does.
+struct SlackWeather {
+  std::uint64_t limited_percent = 0;  // Told to come back later.
+  std::uint64_t failed_percent = 0;   // Told that something failed; some are done nevertheless.
+  std::uint64_t lost_percent = 0;     // No answer; half of them are done.
+  bool down = false;                  // Nothing gets there.
+};
+
+class ApiNetwork {
+ public:
+  static constexpr const char* kToken = "xoxb-simulation";
+  static constexpr Duration kTimeout = 10s;     // As node/net/slack_client.h.
+  static constexpr Duration kDoneWithin = 25s;  // node::BoardKeeper counts on kCallEnds.
+
+  using OnAnswer = std::function<void(node::ApiAnswer answer)>;
+
+  ApiNetwork(const Options& options, Scheduler& scheduler, Coverage& coverage);
+
+  // `mind` tells what the node knows now from what it knew before it was started anew.
+  void call(NodeIndex from, std::uint64_t mind, node::ApiCall call, OnAnswer on_answer);
+
+  [[nodiscard]] SlackWebApi& slack() { return slack_; }
+  [[nodiscard]] SlackWeather& weather(NodeIndex node) { return weather_[node]; }
+  void clear_weather();
+
+  [[nodiscard]] std::uint64_t calls() const { return calls_; }
+  // How many of them Slack refused, because nodes called too often.
+  [[nodiscard]] std::uint64_t limits_met() const { return limits_met_; }
+  // A call that Slack had told this very node to make later; empty where there was none.
+  [[nodiscard]] const std::string& impatient() const { return impatient_; }
+  // Both, after a run of this length.
+  void check_manners(Duration length, Verdict& verdict) const;
+
+ private:
+  enum class Fate { kReached, kLimited, kFailed, kFailedDone, kLost, kLostDone, kRefused };
+
+  [[nodiscard]] Fate draw_fate(NodeIndex from);
+  void arrive(const node::ApiCall& call, Fate fate, Duration back, const OnAnswer& on_answer);
+  // What Slack limits: a method, or messages in a channel.
+  using Limited = std::tuple<NodeIndex, std::uint64_t, std::string>;
+  [[nodiscard]] static std::string limited_by(const node::ApiCall& call);
+  [[nodiscard]] WebReply perform(const node::ApiCall& call);
+
+  Scheduler& scheduler_;
+  Coverage& coverage_;
+  SlackWebApi slack_{kToken};
+  std::vector<SlackWeather> weather_;
+  std::vector<Dice> dice_;
+  std::uint64_t calls_ = 0;
+  std::uint64_t limits_met_ = 0;
+  struct Hush {
+    Time from{};
+    Time until{};
+  };
+  std::map<Limited, Hush> hushed_;
+  std::string impatient_;
+};
+
+}  // namespace simulation

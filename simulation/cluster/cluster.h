@@ -1,0 +1,196 @@
+// Cluster: nodes as node/server runs them, each node::Driver with a disk, a clock and links of its
+// own, in virtual time.
+//
+// Shape    what reaches a node while it commits waits for the next batch. Effects leave when the
+//          commit is over, and only if the node is still up by then.
+// Laws     no node is told that it is simulated: all it has is its Store, its Performer, the time
+//          it is handed, and its seed.
+#pragma once
+
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "node/engine/driver.h"
+#include "simulation/cluster/api_network.h"
+#include "simulation/cluster/network.h"
+#include "simulation/core/coverage.h"
+#include "simulation/core/node_clock.h"
+#include "simulation/core/scheduler.h"
+#include "simulation/core/trace.h"
+#include "simulation/disk/memory_disk.h"
+#include "simulation/plan/options.h"
+#include "simulation/plan/setup.h"
+
+namespace simulation {
+
+// What nodes keep their state on.
+struct Storage {
+  // `copy`: of a node that is down, for readers, as what is opened over a disk may write to it.
+  std::function<std::unique_ptr<Disk>(NodeIndex node, bool copy)> make_disk;
+  // What a running node's process sees of its disk's store; the store itself where this is empty.
+  std::function<std::unique_ptr<node::Store>(std::unique_ptr<node::Store> store, const Disk& disk)>
+      watch;
+};
+
+// Disks in memory, with what `wrap` makes over them.
+[[nodiscard]] Storage memory_storage(WrapStore wrap = {});
+
+// How a process ends.
+enum class Death {
+  kProcess,  // Its host resets its connections.
+  kHost,     // Nobody is told.
+};
+
+// How a machine stands with the cluster, as its operators and the load balancer see it.
+enum class Place {
+  kEmpty,   // No node was set up there.
+  kServes,  // Slack's requests go there.
+  kDrains,  // It belongs to the cluster, and no requests go there.
+  kLeft,    // It was removed. Its process may go on all the same.
+};
+
+class Cluster final : private NetworkUser {
+ public:
+  // Absent: the connection broke, or was never made.
+  using OnReply = std::function<void(const std::optional<node::HttpReply>&)>;
+
+  Cluster(const Options& options, Scheduler& scheduler, Trace& trace, Coverage& coverage,
+          Storage storage = memory_storage());
+  ~Cluster() override;
+
+  [[nodiscard]] std::size_t size() const { return nodes_.size(); }
+  [[nodiscard]] bool sparse() const { return options_.sparse(); }
+  [[nodiscard]] Network& network() { return network_; }
+  [[nodiscard]] const Network& network() const { return network_; }
+  [[nodiscard]] ApiNetwork& api() { return api_; }
+  [[nodiscard]] Disk& disk(NodeIndex node);
+  [[nodiscard]] NodeClock& clock(NodeIndex node);
+  // For reading between two batches, down or not. REQUIRES that the caller aborts. Throws where a
+  // damaged store cannot even be opened.
+  [[nodiscard]] node::Store& store(NodeIndex node);
+
+  [[nodiscard]] bool running(NodeIndex node) const;
+  [[nodiscard]] bool paused(NodeIndex node) const;
+  // Paused, or what its last batch stored has not become deeds yet.
+  [[nodiscard]] bool busy(NodeIndex node) const;
+  // Grows with each loss of its store's contents: what was seen on a node in one incarnation can be
+  // relied on in the same one.
+  [[nodiscard]] std::uint64_t incarnation(NodeIndex node) const;
+
+  // --- who belongs to it ---
+  // A node with an empty disk's keys and configuration. REQUIRES that the machine is down.
+  void set_up(NodeIndex node, const Setup& setup);
+  [[nodiscard]] Place place(NodeIndex node) const;
+  void set_place(NodeIndex node, Place place);
+  [[nodiscard]] bool belongs(NodeIndex node) const {
+    return place(node) == Place::kServes || place(node) == Place::kDrains;
+  }
+  [[nodiscard]] std::size_t members() const;  // How many do.
+  // Where a request for this node goes: there, or to the next one that serves.
+  [[nodiscard]] NodeIndex balance(NodeIndex wanted) const;
+  // Another program on the machine, which may dial: it is told what becomes of its links. REQUIRES
+  // that no node runs there.
+  using Program = std::function<void(const node::Event&)>;
+  void run_program(NodeIndex node, Program program);
+  void end_program(NodeIndex node);  // Its connections are reset.
+  [[nodiscard]] bool has_program(NodeIndex node) const;
+
+  // --- what others do ---
+  void request(NodeIndex node, node::HttpRequest request, OnReply on_reply);
+
+  // --- what happens to it ---
+  void start(NodeIndex node);
+  void crash(NodeIndex node, Death death);
+  // Dies at the `count`th such moment of its work from now, and starts again `down` later.
+  void crash_at(NodeIndex node, Disk::Moment moment, std::uint64_t count, Duration down);
+  // Dies when its next commit is over, before anybody hears of it.
+  void crash_before_effects(NodeIndex node, Duration down);
+  void cancel_crash(NodeIndex node);
+  void pause(NodeIndex node, Time until);
+  void resume(NodeIndex node);
+  void set_commit_mean(NodeIndex node, Duration mean);
+  void retire(NodeIndex node);  // Dies, host and all, and never starts again.
+  // The same at the `count`th operation of its store from now: in the middle of what it does.
+  void retire_at(NodeIndex node, std::uint64_t count);
+  void lose_contents(NodeIndex node, Disk::Contents contents);  // REQUIRES that it is down.
+  void count_loss(NodeIndex node);  // What it promised is void: a new incarnation().
+  // It is down because it could not read its store.
+  [[nodiscard]] bool unreadable(NodeIndex node) const;
+  // What tells this life of a running process from its others: which id its Replica drew. Nothing
+  // where that drew another since.
+  [[nodiscard]] std::optional<std::uint64_t> life(NodeIndex node) const;
+  // The same process goes on, with the id that it drew in that life. REQUIRES that it is down.
+  void start_again(NodeIndex node, std::uint64_t life);
+
+  // The longest queue of events that any driver had.
+  [[nodiscard]] std::size_t queue_max() const { return queue_max_; }
+  // How many Replicas there have been: each draws an id.
+  [[nodiscard]] std::uint64_t replicas() const;
+  [[nodiscard]] std::uint64_t batches() const { return batches_; }
+  // What the nodes noted last, oldest first.
+  [[nodiscard]] const std::deque<std::string>& notices() const { return notices_; }
+  // What a node said of two states that it found under one vector; empty where none did.
+  [[nodiscard]] const std::string& united() const { return united_; }
+  // What one said that took its machine's memory for put back; empty where none did.
+  [[nodiscard]] const std::string& went_back() const { return went_back_; }
+  // A node that wants to be woken for a moment that has passed, whatever it does then; else empty.
+  [[nodiscard]] const std::string& restless() const { return restless_; }
+  [[nodiscard]] gossip::PublicKey public_key(NodeIndex node) const;
+
+ private:
+  struct Node;
+  struct DropLinks {};
+  struct DropExchanges {
+    node::ExchangeId first_kept;
+  };
+  using Work = std::variant<node::Effects, DropLinks, DropExchanges>;
+
+  // NetworkUser
+  bool listens(NodeIndex node) override { return running(node); }
+  bool dials(NodeIndex node) override;
+  bool powered(NodeIndex node) override;
+  void link_opened(NodeIndex node, gossip::LinkId link, const std::string& address) override;
+  void link_bytes(NodeIndex node, gossip::LinkId link, crdt::Bytes bytes) override;
+  void link_closed(NodeIndex node, gossip::LinkId link, const std::string& reason) override;
+  void dial_failed(NodeIndex node, const std::string& address, const std::string& reason) override;
+
+  void start(NodeIndex node, std::uint64_t life);
+  bool submit(Node& node, node::Event event);
+  void schedule_turn(Node& node);
+  void turn(Node& node);
+  void run_batch(Node& node);
+  void arm_wake(Node& node);
+  void on_wake(Node& node);
+  void perform(Node& node, std::vector<Work>&& work);
+  void perform(Node& node, node::Effects&& effects);
+  void answer(Node& node, node::HttpReply&& reply);
+  void drop_exchanges(Node& node, node::ExchangeId first_kept);
+  void died_within(Node& node);
+  void cannot_read(Node& node, std::string_view why);
+  void note(Node& node, std::string_view what, std::string_view bytes);
+
+  Options options_;
+  Scheduler& scheduler_;
+  Trace& trace_;
+  Coverage& coverage_;
+  Storage storage_;
+  Network network_;
+  ApiNetwork api_;
+  std::vector<std::unique_ptr<Node>> nodes_;
+  std::uint64_t next_exchange_ = 1;
+  std::size_t queue_max_ = 0;
+  std::uint64_t batches_ = 0;
+  std::deque<std::string> notices_;
+  std::string united_;
+  std::string went_back_;
+  std::string restless_;
+};
+
+}  // namespace simulation

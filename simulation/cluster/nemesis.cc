@@ -1,0 +1,433 @@
+#include "simulation/cluster/nemesis.h"
+
+#include <algorithm>
+
+#include "crdt/base/check.h"
+
+namespace simulation {
+namespace {
+
+constexpr std::uint64_t kJoinSteps = 6;  // Dialled, linked, two messages, the answer, and beyond.
+constexpr std::uint64_t kStepMax = 20'000;     // Between two of them, in microseconds.
+constexpr std::uint64_t kOperationsMax = 400;  // Of a batch or two: where a crash may strike.
+constexpr Duration kFlapPeriod = 1'500ms;
+constexpr std::size_t kReplaysMax = 5;
+constexpr Duration kPartsWithin = 20s;  // A dozen changes of each node.
+// In microseconds: what breaks for ever does so while others still catch up from it.
+constexpr std::uint64_t kBreaksWithin = 4'000'000;
+
+}  // namespace
+
+void Nemesis::schedule(const std::vector<Fault>& faults) {
+  snapshots_.resize(cluster_.size());
+  for (const Fault& fault : faults) {
+    if (fault.kind == FaultKind::kBroken) {
+      forever_.push_back(fault);
+      if (fault.amount % kBrokenModes == kGoneWhileTelling) part(fault);
+    } else {
+      scheduler_.at(fault.at, [this, fault] {
+        if (healed_ == 0) begin(fault);
+      });
+    }
+    if (fault.kind != FaultKind::kRollback && fault.kind != FaultKind::kPutBack) continue;
+    // Its copy is as old as the fault is long: taken that much before.
+    scheduler_.at(std::max(Time{}, fault.at - fault.lasts), [this, fault] {
+      for (const NodeIndex node : fault.nodes) {
+        snapshots_[node] = {cluster_.disk(node).contents(), cluster_.life(node)};
+      }
+    });
+  }
+}
+
+void Nemesis::later(Duration delay, std::function<void()> action) {
+  scheduler_.after(delay, [this, healed = healed_, action = std::move(action)] {
+    if (healed_ == healed) action();
+  });
+}
+
+void Nemesis::begin(const Fault& fault) {
+  ++injected_;
+  if (is_about_slack(fault.kind)) return begin_slack_fault(fault);
+  busy_until_ = std::max(busy_until_, fault.at + 2 * fault.lasts);  // Some cut again at half.
+  if (fault.kind == FaultKind::kDuringJoin) {
+    for (const NodeIndex node : fault.nodes) at_joins_[node] = {fault, fault.salt % kJoinSteps};
+    return;
+  }
+  if (fault.kind <= FaultKind::kSwizzle) return begin_cut(fault);
+  if (fault.kind <= FaultKind::kReplay) return begin_link_fault(fault);
+  for (const NodeIndex node : fault.nodes) {
+    if (fault.kind <= FaultKind::kPutBack) {
+      begin_node_fault(fault, node);
+    } else {
+      begin_disk_fault(fault, node);
+    }
+  }
+}
+
+// --- cuts ---
+
+// Both directions between one side and the rest.
+Nemesis::Pairs Nemesis::across(const std::set<NodeIndex>& side) const {
+  Pairs pairs;
+  for (NodeIndex a = 0; a < cluster_.size(); ++a) {
+    for (NodeIndex b = 0; b < cluster_.size(); ++b) {
+      if (side.contains(a) != side.contains(b)) pairs.emplace_back(a, b);
+    }
+  }
+  return pairs;
+}
+
+// Of nodes in a ring, those too far apart for both to lie in one's majority.
+Nemesis::Pairs Nemesis::ring_gaps() const {
+  const std::size_t nodes = cluster_.size();
+  const std::size_t reach = nodes / 4 + (nodes > 2 ? 1 : 0) - (nodes > 3 && nodes % 4 == 0 ? 1 : 0);
+  Pairs pairs;
+  for (NodeIndex a = 0; a < nodes; ++a) {
+    for (NodeIndex b = 0; b < nodes; ++b) {
+      const std::size_t apart = std::min((a + nodes - b) % nodes, (b + nodes - a) % nodes);
+      if (apart > reach) pairs.emplace_back(a, b);
+    }
+  }
+  return pairs;
+}
+
+void Nemesis::begin_cut(const Fault& fault) {
+  const std::set<NodeIndex> side(fault.nodes.begin(), fault.nodes.end());
+  const bool reset = fault.amount % 2 == 1;  // Else connections stand, and nothing comes through.
+  Pairs pairs = across(side);
+  switch (fault.kind) {
+    case FaultKind::kOneWay:
+      std::erase_if(pairs, [&](const auto& pair) { return !side.contains(pair.first); });
+      break;
+    case FaultKind::kBridge: {
+      const NodeIndex bridge = fault.salt % cluster_.size();
+      std::erase_if(
+          pairs, [&](const auto& pair) { return pair.first == bridge || pair.second == bridge; });
+      break;
+    }
+    case FaultKind::kRing:
+      pairs = ring_gaps();
+      break;
+    case FaultKind::kFlapping:
+      return flap(pairs, scheduler_.now() + fault.lasts,
+                  kFlapPeriod + Duration(fault.salt % 2'000'000));
+    case FaultKind::kSwizzle:
+      return swizzle(fault);
+    default:
+      break;
+  }
+  cut(pairs, fault.lasts, reset);
+}
+
+void Nemesis::cut(const Pairs& pairs, Duration lasts, bool reset) {
+  Network& network = cluster_.network();
+  for (const auto& [from, to] : pairs) {
+    if (reset && from < to) network.reset_between(from, to);
+    network.block(from, to);
+  }
+  later(lasts, [this, pairs] {
+    for (const auto& [from, to] : pairs) cluster_.network().unblock(from, to);
+  });
+}
+
+void Nemesis::flap(const Pairs& pairs, Time until, Duration period) {
+  if (scheduler_.now() >= until) return;
+  cut(pairs, period / 2, false);
+  later(period, [this, pairs, until, period] { flap(pairs, until, period); });
+}
+
+// One link after the other fails, until everybody is alone: no two know the same of a third.
+void Nemesis::part(const Fault& fault) {
+  Dice dice(fault.salt, "part");
+  for (NodeIndex a = 0; a < cluster_.size(); ++a) {
+    for (NodeIndex b = a + 1; b < cluster_.size(); ++b) {
+      const Time at = std::max(Time{}, fault.at - dice.between(0us, kPartsWithin));
+      scheduler_.at(at, [this, a, b, until = fault.at] {
+        if (healed_ > 0) return;
+        busy_until_ = std::max(busy_until_, until);
+        cut({{a, b}, {b, a}}, until - scheduler_.now() + 1s, false);
+      });
+    }
+  }
+}
+
+// Each of the nodes is cut off in the first half and let back in the second.
+void Nemesis::swizzle(const Fault& fault) {
+  Dice dice(fault.salt, "swizzle");
+  const Duration half = fault.lasts / 2;
+  for (const NodeIndex node : fault.nodes) {
+    const Duration from = dice.between(0us, half);
+    const Duration until = half + dice.between(0us, half);
+    later(from, [this, node, lasts = until - from] { cut(across({node}), lasts, false); });
+  }
+}
+
+// --- links ---
+
+void Nemesis::weather_of(NodeIndex node, const std::function<void(Weather&)>& change) {
+  for (NodeIndex other = 0; other < cluster_.size(); ++other) {
+    if (other == node) continue;
+    change(cluster_.network().weather(node, other));
+    change(cluster_.network().weather(other, node));
+  }
+}
+
+void Nemesis::begin_link_fault(const Fault& fault) {
+  for (const NodeIndex node : fault.nodes) {
+    if (fault.kind == FaultKind::kHalfOpen) {
+      // It was gone for so short a time that nobody missed it.
+      if (!cluster_.running(node)) continue;
+      kill(node, Death::kHost);
+      cluster_.start(node);
+      continue;
+    }
+    if (fault.kind == FaultKind::kLies) {
+      cluster_.network().reset_links(node);  // Those that follow lead through Liars.
+      continue;
+    }
+    if (fault.kind == FaultKind::kReplay) {
+      replay(fault, node);
+      continue;
+    }
+    if (fault.kind == FaultKind::kSlowLink && fault.salt % 2 == 1) {
+      slow_way(fault, node);
+      continue;
+    }
+    weather_of(node, [&](Weather& weather) {
+      // From one piece in a hundred thousand to one in ten.
+      const std::uint64_t per_million = 10 + fault.amount * fault.amount / 10;
+      if (fault.kind == FaultKind::kResets) weather.reset_per_million = per_million;
+      if (fault.kind == FaultKind::kFlips) weather.flip_per_million = per_million;
+      if (fault.kind == FaultKind::kDrips) weather.piece_max = 1 + fault.amount % 16;
+      if (fault.kind == FaultKind::kSlowLink) weather.delay_mean = Duration(fault.amount * 2'000);
+    });
+    later(fault.lasts, [this, node] {
+      weather_of(node, [this](Weather& weather) { weather = cluster_.network().calm(); });
+    });
+  }
+}
+
+// From one other alone: what the rest say of its changes comes before them.
+void Nemesis::slow_way(const Fault& fault, NodeIndex node) {
+  const std::uint64_t others = std::max<std::uint64_t>(cluster_.size() - 1, 1);
+  const NodeIndex from = (node + 1 + fault.salt / 2 % others) % cluster_.size();
+  Network& network = cluster_.network();
+  network.weather(from, node).delay_mean = Duration(fault.amount * 2'000);
+  later(fault.lasts, [&network, from, node] { network.weather(from, node) = network.calm(); });
+}
+
+void Nemesis::replay(const Fault& fault, NodeIndex node) {
+  for (std::uint64_t i = 0; i <= fault.amount % kReplaysMax; ++i) {
+    const Duration delay = fault.lasts * static_cast<int>(i) / static_cast<int>(kReplaysMax);
+    later(delay, [this, node, salt = fault.salt + i] {
+      Dice dice(salt, "replay");
+      cluster_.network().replay(node, dice);
+    });
+  }
+}
+
+// Nobody who types waits for these calls: no promise to people is off.
+void Nemesis::begin_slack_fault(const Fault& fault) {
+  for (const NodeIndex node : fault.nodes) {
+    SlackWeather& weather = cluster_.api().weather(node);
+    const std::uint64_t percent = 1 + fault.amount / 10;
+    if (fault.kind == FaultKind::kSlackLimited) weather.limited_percent = percent;
+    if (fault.kind == FaultKind::kSlackFailing) weather.failed_percent = percent;
+    if (fault.kind == FaultKind::kSlackSilent) weather.lost_percent = percent;
+    if (fault.kind == FaultKind::kSlackDown) weather.down = true;
+    later(fault.lasts, [this, node] { cluster_.api().weather(node) = {}; });
+  }
+}
+
+// --- nodes ---
+
+// A host that goes takes with it what a lying disk did not store; and a process whose journal was
+// altered cannot read it when it starts again.
+void Nemesis::kill(NodeIndex node, Death death) {
+  if ((death == Death::kHost && lying_.contains(node)) || damaged_.contains(node)) {
+    on_loss_(node);
+    cluster_.count_loss(node);
+  }
+  cluster_.crash(node, death);
+}
+
+void Nemesis::take_down(NodeIndex node, Death death, Duration lasts) {
+  if (!cluster_.running(node)) return;
+  coverage_.reach(Mark::kCrashBetweenBatches);
+  kill(node, death);
+  later(std::max(lasts, kDownMin), [this, node] { cluster_.start(node); });
+}
+
+// At once, within a batch, around a commit, or after one and before anybody hears of it.
+void Nemesis::crash(const Fault& fault, NodeIndex node) {
+  if (!cluster_.running(node)) return;
+  const std::uint64_t count = 1 + fault.salt % kOperationsMax;
+  const Duration down = std::max(fault.lasts / 4, kDownMin);
+  if (damaged_.contains(node)) return take_down(node, Death::kProcess, down);
+  switch (fault.amount % 6) {
+    case 0:
+      return take_down(node, Death::kProcess, down);
+    case 5:  // And again, while it starts.
+      cluster_.crash(node, Death::kProcess);
+      return later(down, [this, node, count, down] {
+        cluster_.crash_at(node, Disk::Moment::kOperation, 1 + count % 4, down);
+        cluster_.start(node);
+      });
+    case 1:
+      cluster_.crash_at(node, Disk::Moment::kOperation, count, down);
+      break;
+    case 2:
+      cluster_.crash_at(node, Disk::Moment::kBeforeCommit, 1 + count % 4, down);
+      break;
+    case 3:
+      cluster_.crash_at(node, Disk::Moment::kAfterCommit, 1 + count % 4, down);
+      break;
+    default:
+      cluster_.crash_before_effects(node, down);
+  }
+  later(fault.lasts, [this, node] { cluster_.cancel_crash(node); });
+}
+
+void Nemesis::replace_store(const Fault& fault, NodeIndex node) {
+  const Duration half = fault.lasts / 2;
+  // Cut off first, it may hold changes that nobody else has.
+  const bool cut_off = fault.amount % 2 == 1;
+  if (cut_off) cut(across({node}), half, false);
+  later(cut_off ? half : 0us, [this, fault, node, half] {
+    if (!cluster_.running(node)) return;
+    if (fault.kind == FaultKind::kPutBack) return put_back(fault, node);
+    on_loss_(node);
+    cluster_.crash(node, Death::kHost);
+    Disk::Contents contents;
+    if (fault.kind == FaultKind::kRollback) contents = snapshots_[node].contents;
+    if (fault.kind == FaultKind::kClone) {
+      contents = cluster_.disk((node + 1) % cluster_.size()).contents();
+    }
+    cluster_.lose_contents(node, std::move(contents));
+    // Cut off afterwards, it works with what it came back with before anybody tells it more.
+    if (fault.amount % 4 >= 2) cut(across({node}), fault.lasts, false);
+    later(std::max(half, kDownMin), [this, node] { cluster_.start(node); });
+  });
+}
+
+// Its links are gone and it is what it was, ids to come included; then nothing tells it.
+void Nemesis::put_back(const Fault& fault, NodeIndex node) {
+  const Snapshot& then = snapshots_[node];
+  if (!then.life) return;
+  ++put_back_;
+  on_loss_(node);
+  coverage_.reach(Mark::kPutBack);
+  cluster_.crash(node, Death::kHost);
+  cluster_.lose_contents(node, then.contents);
+  if (fault.amount % 4 >= 2) cut(across({node}), fault.lasts, false);
+  cluster_.start_again(node, *then.life);
+}
+
+void Nemesis::begin_node_fault(const Fault& fault, NodeIndex node) {
+  switch (fault.kind) {
+    case FaultKind::kCrash:
+      return crash(fault, node);
+    case FaultKind::kPowerLoss:
+    case FaultKind::kAllDown:
+      return take_down(node, Death::kHost, fault.lasts);
+    case FaultKind::kPause:
+      coverage_.reach(Mark::kNodePaused);
+      return cluster_.pause(node, scheduler_.now() + fault.lasts);
+    default:
+      return replace_store(fault, node);
+  }
+}
+
+// --- joins ---
+
+void Nemesis::on_join_step(NodeIndex joiner, NodeIndex sponsor) {
+  const auto armed = at_joins_.find(joiner);
+  if (armed == at_joins_.end() || healed_ > 0 || armed->second.second-- > 0) return;
+  const Fault fault = armed->second.first;
+  at_joins_.erase(armed);
+  coverage_.reach(Mark::kJoinStruck);
+  busy_until_ = std::max(busy_until_, scheduler_.now() + 2 * fault.lasts);
+  const Duration delay(fault.salt / kJoinSteps % kStepMax);
+  later(delay, [this, fault, joiner, sponsor] { strike_join(fault, joiner, sponsor); });
+}
+
+void Nemesis::strike_join(const Fault& fault, NodeIndex joiner, NodeIndex sponsor) {
+  const Duration down = std::max(fault.lasts / 4, kDownMin);
+  switch (fault.amount % 6) {
+    case 0:
+      return cluster_.end_program(joiner);  // Whoever typed it gave up.
+    case 1:
+      return cluster_.network().reset_links(joiner);
+    case 2:
+      return take_down(sponsor, Death::kHost, down);
+    case 3:
+      if (!cluster_.running(sponsor)) return;
+      cluster_.crash_at(sponsor, Disk::Moment::kOperation, 1 + fault.salt % kOperationsMax, down);
+      return later(fault.lasts, [this, sponsor] { cluster_.cancel_crash(sponsor); });
+    case 4:
+      return cut(across({joiner}), fault.lasts, true);
+    default:
+      return cut(across({sponsor}), fault.lasts, false);
+  }
+}
+
+// --- the end ---
+
+void Nemesis::break_for_ever(const Fault& fault) {
+  coverage_.reach(Mark::kBrokenRemainder);
+  const std::set<NodeIndex> side(fault.nodes.begin(), fault.nodes.end());
+  Pairs outwards = across(side);
+  std::erase_if(outwards, [&](const auto& pair) { return !side.contains(pair.first); });
+  const Time for_ever = Time::max() / 2;
+  switch (fault.amount % kBrokenModes) {
+    case kGone:
+      for (const NodeIndex node : side) cluster_.retire(node);
+      break;
+    case kHung:
+      for (const NodeIndex node : side) cluster_.pause(node, for_ever);
+      break;
+    case kGoneWhileTelling:
+      for (const NodeIndex node : side) {
+        cluster_.retire_at(node, 1 + fault.salt % kOperationsMax);
+      }
+      break;
+    case 2:  // They hear and are not heard.
+      for (const auto& [from, to] : outwards) cluster_.network().block(from, to);
+      break;
+    default:  // Their links come and go.
+      flap(across(side), for_ever, kFlapPeriod);
+  }
+}
+
+void Nemesis::heal() {
+  coverage_.reach(Mark::kHealed);
+  ++healed_;
+  Network& network = cluster_.network();
+  network.unblock_all();
+  network.clear_weather();
+  cluster_.api().clear_weather();
+  lying_.clear();
+  for (NodeIndex node = 0; node < cluster_.size(); ++node) {
+    cluster_.cancel_crash(node);
+    Disk& disk = cluster_.disk(node);
+    disk.set_full(false);
+    disk.set_lying(false);
+    disk.fail_reads(0);
+    disk.fail_commits(0, Disk::Remains::kNothing);
+    cluster_.set_commit_mean(node, commit_mean_);
+    cluster_.clock(node).correct();
+    cluster_.resume(node);
+    // Whoever runs it has it refilled by the others.
+    if (cluster_.unreadable(node) && damaged_.erase(node) > 0) cluster_.lose_contents(node, {});
+    cluster_.start(node);
+  }
+  for (const Fault& fault : forever_) {
+    broken_.insert(fault.nodes.begin(), fault.nodes.end());
+    // Links are dialled again within two seconds, and a scan takes a moment.
+    const bool telling = fault.amount % kBrokenModes == kGoneWhileTelling;
+    const std::uint64_t within = telling ? kBreaksWithin / 2 : kBreaksWithin;
+    later(Duration(fault.salt % within), [this, fault] { break_for_ever(fault); });
+  }
+}
+
+}  // namespace simulation

@@ -1,0 +1,81 @@
+// Nemesis's half that breaks disks and clocks.
+#include <algorithm>
+#include <array>
+
+#include "crdt/base/check.h"
+#include "simulation/cluster/nemesis.h"
+
+namespace simulation {
+namespace {
+
+constexpr std::uint64_t kPercent = 100;
+constexpr Duration kSlowCommit = 300ms;  // Its mean: one in thirty takes a second.
+constexpr Duration kTenYears = std::chrono::hours(24 * 3653);
+constexpr std::array<std::uint64_t, 3> kMisreadEvery{5, 30, 300};  // A batch reads ten rows.
+
+}  // namespace
+
+// Somebody must be left to compare with: a core of damaged nodes alone would pass whatever it held.
+bool Nemesis::may_damage(NodeIndex node) const {
+  std::set<NodeIndex> unsound = damaged_;
+  unsound.insert(node);
+  for (const Fault& fault : forever_) unsound.insert(fault.nodes.begin(), fault.nodes.end());
+  return unsound.size() < cluster_.size();
+}
+
+void Nemesis::begin_disk_fault(const Fault& fault, NodeIndex node) {
+  Disk& disk = cluster_.disk(node);
+  Dice dice(fault.salt, "disk");
+  // Its process reads its store anew after such a fault, and may not be able to.
+  if (damaged_.contains(node)) on_loss_(node);
+  switch (fault.kind) {
+    case FaultKind::kDiskError: {
+      const bool kept = fault.amount % 2 == 1;
+      coverage_.reach(kept ? Mark::kCommitFailedButKept : Mark::kCommitFailed);
+      return disk.fail_commits(1 + fault.amount % 3,
+                               kept ? Disk::Remains::kEverything : Disk::Remains::kNothing);
+    }
+    case FaultKind::kReadError: {
+      coverage_.reach(Mark::kReadsFailed);
+      disk.fail_reads(kMisreadEvery.at(fault.salt % kMisreadEvery.size()));
+      // Where nothing can be written, either, no commit says that it was misled.
+      disk.set_full(fault.amount % 2 == 1);
+      return later(fault.lasts, [&disk] {
+        disk.fail_reads(0);
+        disk.set_full(false);
+      });
+    }
+    case FaultKind::kDiskFull:
+      coverage_.reach(Mark::kDiskWasFull);
+      disk.set_full(true);
+      return later(fault.lasts, [&disk] { disk.set_full(false); });
+    case FaultKind::kSlowDisk:
+      cluster_.set_commit_mean(node, kSlowCommit * static_cast<int>(fault.amount % kPercent) / 100);
+      return later(fault.lasts, [this, node] { cluster_.set_commit_mean(node, commit_mean_); });
+    case FaultKind::kFlipStored:
+      if (!may_damage(node)) return;
+      on_loss_(node);  // What it alone holds may be in the value that is lost.
+      if (disk.flip_bit(dice.rng())) damaged_.insert(node);
+      return;
+    case FaultKind::kLyingDisk:
+      lying_.insert(node);
+      disk.set_lying(true, fault.amount % 2 == 1 ? fault.salt % kPercent : 0);
+      return later(fault.lasts, [this, node] {
+        take_down(node, Death::kHost, kDownMin);
+        cluster_.disk(node).set_lying(false);
+        lying_.erase(node);
+      });
+    case FaultKind::kClockStep:
+    case FaultKind::kFarClock: {
+      coverage_.reach(Mark::kClockStepped);
+      const Duration step = dice.between(1s, 10min);
+      const Duration either_way = fault.amount % 2 == 1 ? -step : step;
+      cluster_.clock(node).jump(fault.kind == FaultKind::kFarClock ? kTenYears : either_way);
+      return later(fault.lasts, [this, node] { cluster_.clock(node).correct(); });
+    }
+    default:
+      CHECK(false);
+  }
+}
+
+}  // namespace simulation

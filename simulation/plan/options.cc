@@ -1,0 +1,311 @@
+#include "simulation/plan/options.h"
+
+#include <algorithm>
+#include <functional>
+#include <sstream>
+
+#include "crdt/base/number_in.h"
+#include "simulation/core/dice.h"
+
+namespace simulation {
+namespace {
+
+const std::vector<FaultInfo> kAll{
+    {FaultKind::kPartition, "partition", "{nodes} and the others cannot reach each other", true},
+    {FaultKind::kOneWay, "one-way", "{nodes} hear the others and are not heard", true},
+    {FaultKind::kBridge, "bridge", "{nodes} reach the others only through one node", true},
+    {FaultKind::kRing, "ring", "every node reaches a majority, and no two the same", true},
+    {FaultKind::kFlapping, "flapping", "{nodes} and the others are cut apart on and off", true},
+    {FaultKind::kSwizzle, "swizzle", "{nodes} are cut off one by one and come back shuffled", true},
+    {FaultKind::kResets, "resets", "connections of {nodes} break, often within a frame", true},
+    {FaultKind::kFlips, "flips", "bits turn on the way to and from {nodes}", true},
+    {FaultKind::kDrips, "drips", "what {nodes} get arrives octet by octet", true},
+    {FaultKind::kSlowLink, "slow-link", "links of {nodes}, or one way of one of them, take seconds",
+     true},
+    {FaultKind::kHalfOpen, "half-open", "{nodes} forget their connections; nobody is told", true},
+    {FaultKind::kLies, "lies", "{nodes} have the right keys and lie in their frames", false},
+    {FaultKind::kReplay, "replay", "recorded bytes are sent to {nodes} again", true},
+    {FaultKind::kCrash, "crash", "{nodes} crash and start again", true},
+    {FaultKind::kPowerLoss, "power-loss", "{nodes} lose power and come back", true},
+    {FaultKind::kAllDown, "all-down", "all nodes lose power at once", true},
+    {FaultKind::kPause, "pause", "{nodes} stop for a while and go on", true},
+    {FaultKind::kWipe, "wipe", "{nodes} come back with an empty disk", true},
+    {FaultKind::kRollback, "rollback", "{nodes} come back with an old copy of their store", true},
+    {FaultKind::kClone, "clone", "{nodes} come back with a copy of another's store", true},
+    {FaultKind::kPutBack, "put-back", "{nodes} go on as they were some time before", false},
+    {FaultKind::kDiskError, "disk-error", "commits of {nodes} fail", true},
+    {FaultKind::kReadError, "read-error", "{nodes} cannot read all that they stored", true},
+    {FaultKind::kDiskFull, "disk-full", "the disks of {nodes} are full", true},
+    {FaultKind::kSlowDisk, "slow-disk", "commits of {nodes} take up to a second", true},
+    {FaultKind::kFlipStored, "flip-stored", "a bit turns in the store of {nodes}", false},
+    {FaultKind::kLyingDisk, "lying-disk", "{nodes} lose what their disks said was stored", true},
+    {FaultKind::kClockStep, "clock-step", "the clocks of {nodes} jump by minutes", true},
+    {FaultKind::kFarClock, "far-clock", "the clocks of {nodes} jump ten years ahead", true},
+    {FaultKind::kBroken, "broken", "{nodes} never come back right", true},
+    {FaultKind::kDuringJoin, "during-join",
+     "{nodes} or its sponsor is cut off, reset or killed while it joins", false},
+    {FaultKind::kSlackLimited, "slack-429", "Slack tells {nodes} to call later", true},
+    {FaultKind::kSlackFailing, "slack-5xx", "Slack fails at calls of {nodes}", true},
+    {FaultKind::kSlackSilent, "slack-timeout", "calls of {nodes} get no answer", true},
+    {FaultKind::kSlackDown, "slack-down", "{nodes} cannot reach Slack", true},
+};
+
+std::set<FaultKind> default_faults() {
+  std::set<FaultKind> kinds;
+  for (const FaultInfo& info : kAll) {
+    if (info.by_default) kinds.insert(info.kind);
+  }
+  return kinds;
+}
+
+std::set<FaultKind> every_fault() {
+  std::set<FaultKind> kinds;
+  for (const FaultInfo& info : kAll) kinds.insert(info.kind);
+  return kinds;
+}
+
+std::string names_of_faults() {
+  std::string names;
+  for (const FaultInfo& info : kAll) names.append(names.empty() ? "" : " ").append(info.name);
+  return names;
+}
+
+// Calls `field(name, number)` for every number of `options`; durations are in microseconds.
+template <class Subject, class Field>
+void for_each_option(Subject& options, Field field) {
+  const auto duration = [&](std::string_view name, auto& value) {
+    auto micros = static_cast<std::uint64_t>(value.count());
+    field(name, micros);
+    if constexpr (!std::is_const_v<std::remove_reference_t<decltype(value)>>) {
+      value = Duration(micros);
+    }
+  };
+  field("seed", options.seed);
+  field("nodes", options.nodes);
+  field("members", options.members);
+  duration("length_us", options.length);
+  duration("command_every_us", options.command_every);
+  duration("fault_every_us", options.fault_every);
+  field("people", options.people);
+  field("channels", options.channels);
+  duration("delay_min_us", options.delay_min);
+  duration("delay_mean_us", options.delay_mean);
+  duration("commit_mean_us", options.commit_mean);
+  field("drift_ppm", options.drift_ppm);
+  field("resigned_percent", options.resigned_percent);
+  field("doubled_percent", options.doubled_percent);
+  duration("offer_after_us", options.offer_after);
+  field("offer_rows", options.offer_rows);
+  duration("walk_after_us", options.walk_after);
+  duration("compare_every_us", options.compare_every);
+  field("late_percent", options.late_percent);
+  field("burst_percent", options.burst_percent);
+  field("pressed_percent", options.pressed_percent);
+  duration("keep_us", options.keep);
+  field("mesh_max", options.mesh_max);
+  field("slack_calls", options.slack_calls);
+}
+
+bool in_range(const Options& options) {
+  const bool founded = options.members == 0 || options.members >= kMembersMin;
+  return options.nodes >= 1 && options.nodes <= kNodesMax && founded &&
+         options.members <= options.nodes && options.length <= kLengthMax &&
+         options.command_every > 0us && options.fault_every > 0us && options.people > 0 &&
+         options.channels > 0 && options.mesh_max > 0 && options.offer_after > 0us &&
+         options.offer_rows > 0 && options.walk_after > 0us && options.compare_every > 0us &&
+         (options.keep == 0us || options.keep >= 3min) && options.slack_calls <= 1;
+}
+
+}  // namespace
+
+Duration delivered_within(const Options& options) {
+  constexpr Duration kSlackGivesUp = 6min;
+  constexpr Duration kStandsStill = 2min;  // A node that gets it may be paused for 40 s.
+  if (options.keep == 0us) return kSlackGivesUp;
+  return std::min(kSlackGivesUp, options.keep - kStandsStill);
+}
+
+const std::vector<FaultInfo>& all_faults() { return kAll; }
+
+const FaultInfo& info_of(FaultKind kind) {
+  const FaultInfo& info = kAll.at(static_cast<std::size_t>(kind));
+  CHECK(info.kind == kind);
+  return info;
+}
+
+crdt::Result<std::set<FaultKind>> parse_faults(std::string_view list) {
+  std::set<FaultKind> kinds;
+  bool first = true;
+  for (std::size_t at = 0; at <= list.size();) {
+    const std::size_t end = std::min(list.find(',', at), list.size());
+    std::string_view name = list.substr(at, end - at);
+    at = end + 1;
+    const bool out = name.starts_with('-');
+    if (out) name.remove_prefix(1);
+    if (std::exchange(first, false) && out) kinds = default_faults();
+    std::set<FaultKind> named;
+    if (name == "all") named = every_fault();
+    if (name == "default") named = default_faults();
+    for (const FaultInfo& info : kAll) {
+      if (info.name == name) named.insert(info.kind);
+    }
+    if (named.empty() && name != "none") {
+      return crdt::Error("there is no fault called \"" + std::string(name) +
+                         "\"; there are: default all none " + names_of_faults());
+    }
+    for (const FaultKind kind : named) {
+      if (out) {
+        kinds.erase(kind);
+      } else {
+        kinds.insert(kind);
+      }
+    }
+  }
+  return kinds;
+}
+
+crdt::Result<StoreKind> parse_store(std::string_view name) {
+  if (name == "memory") return StoreKind::kMemory;
+  if (name == "lmdb") return StoreKind::kLmdb;
+  return crdt::Error("there is no store called \"" + std::string(name) +
+                     "\"; there are: memory lmdb");
+}
+
+std::string to_text(const std::set<FaultKind>& faults) {
+  std::string text;
+  for (const FaultKind kind : faults) {
+    text.append(text.empty() ? "" : ",").append(info_of(kind).name);
+  }
+  return text.empty() ? "none" : text;
+}
+
+namespace {
+
+// In a quarter of the runs operators say who belongs to the cluster. What they do there leaves
+// other faults no sense: a remainder that is broken for ever would be removed, and records go on
+// request.
+void draw_members(Options& options, bool exactly) {
+  Dice dice(options.seed, "members");
+  const bool drawn = exactly ? options.faults.contains(FaultKind::kDuringJoin) : dice.chance(1, 4);
+  if (drawn && options.nodes > kMembersMin && options.members == 0) {
+    options.members = dice.between(std::max(kMembersMin, options.nodes / 2), options.nodes);
+  }
+  if (options.members == 0) {
+    options.faults.erase(FaultKind::kDuringJoin);
+    return;
+  }
+  for (const FaultKind kind :
+       {FaultKind::kBroken, FaultKind::kPutBack, FaultKind::kFlipStored, FaultKind::kLies}) {
+    options.faults.erase(kind);
+  }
+  options.keep = 0us;
+}
+
+// What takes anything back, or breaks for ever, excuses much of what checkers ask for.
+void leave_out_losses(std::set<FaultKind>& faults) {
+  for (const FaultKind kind : {FaultKind::kWipe, FaultKind::kRollback, FaultKind::kClone,
+                               FaultKind::kLyingDisk, FaultKind::kFarClock, FaultKind::kBroken}) {
+    faults.erase(kind);
+  }
+}
+
+void add_rare_faults(Options& options) {
+  const auto add = [&](FaultKind kind, std::uint64_t one_in) {
+    if (Dice(options.seed, info_of(kind).name).chance(1, one_in)) options.faults.insert(kind);
+  };
+  if (options.members > 0) return add(FaultKind::kDuringJoin, 2);
+  add(FaultKind::kLies, 4);
+  // After these the checkers ask for less.
+  add(FaultKind::kPutBack, 10);
+  add(FaultKind::kFlipStored, 10);
+}
+
+}  // namespace
+
+Options draw_options(const Options& asked, bool exactly) {
+  Dice dice(asked.seed, "options");
+  Options options = asked;
+  options.delay_min = dice.between(50us, 2ms);
+  options.delay_mean = dice.chance(1, 4) ? dice.between(20ms, 80ms) : dice.between(200us, 10ms);
+  options.commit_mean = dice.between(50us, 2ms);
+  options.drift_ppm = dice.chance(1, 3) ? 10'000 : 100;
+  options.resigned_percent = dice.pick(std::vector<std::uint64_t>{0, 10, 50});
+  options.doubled_percent = dice.pick(std::vector<std::uint64_t>{0, 5, 20});
+  // Calm runs, too: some promises hold only where nothing is broken.
+  options.fault_every = dice.pick(std::vector<Duration>{12s, 25s, 25s, 30s, 10min});
+  options.people = dice.between(2, 12);
+  // Where most documents are written a few times, nothing later covers up what one of them missed.
+  options.channels = dice.chance(1, 3) ? dice.between(40, 200) : dice.between(6, 18);
+  // Short logs and few changes then reach what takes production long ones and many.
+  options.offer_after = dice.pick(std::vector<Duration>{100ms, 600ms, 2s});
+  options.offer_rows = dice.pick(std::vector<std::uint64_t>{3, 30, 512});
+  // Where whole stores are not compared, nothing hides what the log left out.
+  options.walk_after = dice.pick(std::vector<Duration>{30s, 5min, 24h});
+  options.compare_every = dice.pick(std::vector<Duration>{1min, 1h});
+  options.late_percent = dice.pick(std::vector<std::uint64_t>{0, 5, 20});
+  options.burst_percent = dice.pick(std::vector<std::uint64_t>{12, 12, 60});
+  options.pressed_percent =
+      Dice(asked.seed, "buttons").pick(std::vector<std::uint64_t>{0, 10, 10, 50});
+  options.keep = Dice(asked.seed, "retention").pick(std::vector<Duration>{0us, 0us, 4min, 8min});
+  options.slack_calls = Dice(asked.seed, "slack").chance(2, 3) ? 1 : 0;
+  // What clusters of more than 32 do, a few nodes do as well.
+  if (Dice(asked.seed, "mesh").chance(1, 5)) options.mesh_max = 2;
+  // What a node forgot before it stopped it counts out when it first reads all that it stores.
+  if (options.keep > 0us) options.walk_after = 30s;
+  for (const FaultKind kind : asked.faults) {
+    if (!exactly && dice.chance(1, 2)) options.faults.erase(kind);
+  }
+  if (!exactly && Dice(asked.seed, "nothing lost").chance(1, 3)) leave_out_losses(options.faults);
+  draw_members(options, exactly);
+  if (asked.faults == default_faults() && !exactly) add_rare_faults(options);
+  // Where first peers know nothing of it, nothing but a comparison finds what was minted twice.
+  if (options.faults.contains(FaultKind::kPutBack)) {
+    options.walk_after = 30s;
+    options.compare_every = 1min;
+  }
+  return options;
+}
+
+std::string to_text(const Options& options) {
+  std::string text;
+  for_each_option(options, [&](std::string_view name, const std::uint64_t& value) {
+    text.append(name).append("=").append(std::to_string(value)).append(" ");
+  });
+  if (options.store == StoreKind::kLmdb) text += "store=lmdb ";
+  return text + "faults=" + to_text(options.faults);
+}
+
+crdt::Result<Options> parse_options(std::string_view line) {
+  Options options;
+  std::istringstream words{std::string(line)};
+  for (std::string word; words >> word;) {
+    const std::size_t equals = std::min(word.find('='), word.size());
+    const std::string name = word.substr(0, equals);
+    const std::string text = equals < word.size() ? word.substr(equals + 1) : "";
+    if (name == "faults") {
+      auto faults = parse_faults(text);
+      if (!faults) return faults.error();
+      options.faults = std::move(*faults);
+      continue;
+    }
+    if (name == "store") {
+      const auto store = parse_store(text);
+      if (!store) return store.error();
+      options.store = *store;
+      continue;
+    }
+    const auto number = crdt::number_in<std::uint64_t>(text);
+    bool known = false;
+    if (number) {
+      for_each_option(options, [&](std::string_view field, std::uint64_t& value) {
+        if (field == name) value = *number;
+        known = known || field == name;
+      });
+    }
+    if (!known) return crdt::Error("\"" + word + "\" is no option of a run");
+  }
+  if (!in_range(options)) return crdt::Error("an option of the run is out of range");
+  return options;
+}
+
+}  // namespace simulation

@@ -1,0 +1,132 @@
+// Plan: everything that is done to a run's cluster, drawn beforehand: what people type, and what
+// breaks.
+//
+// Shape    one line each, in the order of time, behind the line of options. A plan can be printed,
+//          stored, edited by hand, replayed, and thinned: taking a line out leaves the others as
+//          they are, and nothing else decides what a run does.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/base/result.h"
+#include "simulation/core/virtual_time.h"
+#include "simulation/plan/options.h"
+
+namespace simulation {
+
+using NodeIndex = std::size_t;
+
+[[nodiscard]] inline char letter_of(NodeIndex node) { return static_cast<char>('a' + node); }
+
+// One try at delivering a command.
+struct Delivery {
+  Duration after{};  // Of the first attempt and of doubles: since the command was typed.
+  NodeIndex node = 0;
+  bool resigned = false;  // With a signature of its own moment, not with the first one's.
+
+  bool operator==(const Delivery&) const = default;
+};
+
+struct Command {
+  Time at{};
+  std::uint64_t trigger = 0;  // Slack's name for it; unique in the plan.
+  std::string user;
+  std::string channel;
+  std::string text;                // Behind "/ir", or what the button says.
+  std::vector<Delivery> attempts;  // One after the other, while there is no answer.
+  std::vector<Delivery> doubles;   // Whatever is answered.
+  // A press of the button `text` of the board, as it was so long before; absent where it was typed.
+  std::optional<Duration> looked = {};
+
+  bool operator==(const Command&) const = default;
+};
+
+struct Fault {
+  FaultKind kind = FaultKind::kCrash;
+  Time at{};
+  Duration lasts{};
+  std::vector<NodeIndex> nodes;
+  std::uint64_t amount = 0;  // What the kind makes of it (simulation/cluster/nemesis.cc).
+  std::uint64_t salt = 0;    // Draws of its own.
+
+  bool operator==(const Fault&) const = default;
+};
+
+enum class OrderKind {
+  kInvite,    // A token, for `about`.
+  kJoin,      // On the machine `about`, with the token that was made for `token`.
+  kDrain,     // The peer `about`.
+  kActivate,  // The same, to take that back.
+  kRemove,    // For ever, once others have all that it has.
+  kForceOut,  // The same, whatever only it has.
+  kGrant,     // A token for the admin `about`.
+  kRevoke,    // For ever.
+  kKnock,     // With that admin's token, at one peer.
+  kForget,    // What lies in the channel `about`.
+  kExport,    // All that a peer has, into the file `about`.
+  kImport,    // That file, as it was written last.
+};
+
+[[nodiscard]] inline bool is_about_machine(OrderKind kind) {
+  return kind >= OrderKind::kJoin && kind <= OrderKind::kForceOut;
+}
+
+// What an operator types.
+struct Order {
+  OrderKind kind = OrderKind::kInvite;
+  Time at{};
+  std::string about;
+  std::string token;             // Of kJoin; else empty.
+  std::vector<NodeIndex> peers;  // Asked one after the other, and over again, until one does it.
+
+  bool operator==(const Order&) const = default;
+};
+
+struct OrderInfo {
+  OrderKind kind;
+  std::string_view name;   // In plans.
+  std::string_view words;  // "{about}" and "{token}" stand for what they are.
+};
+[[nodiscard]] std::span<const OrderInfo> all_orders();
+
+// How kBroken breaks: its amount says which (simulation/cluster/nemesis.cc).
+inline constexpr std::uint64_t kBrokenModes = 5;
+inline constexpr std::uint64_t kGone = 0;
+inline constexpr std::uint64_t kHung = 1;
+// Gone for good in the middle of what they tell the others, all of which were parted before.
+inline constexpr std::uint64_t kGoneWhileTelling = 4;
+
+// Whether it takes nodes away for good, and not only what they say or hear.
+[[nodiscard]] bool falls_silent(const Fault& fault);
+
+struct Plan {
+  Options options;
+  std::vector<Command> commands;
+  std::vector<Fault> faults;
+  std::vector<Order> orders;
+
+  bool operator==(const Plan&) const = default;
+};
+
+[[nodiscard]] Plan draw_plan(const Options& options);
+
+// "a, c"
+[[nodiscard]] std::string names_of(const std::vector<NodeIndex>& nodes);
+
+// What happens, in words, without the time.
+[[nodiscard]] std::string words_of(const Fault& fault);
+[[nodiscard]] std::string words_of(const Command& command);
+[[nodiscard]] std::string words_of(const Order& order);
+
+[[nodiscard]] std::string to_text(const Plan& plan);
+[[nodiscard]] crdt::Result<Plan> parse_plan(std::string_view text);
+
+// What happens in it: commands, their second deliveries, orders and faults.
+[[nodiscard]] std::size_t events_of(const Plan& plan);
+
+}  // namespace simulation

@@ -1,0 +1,124 @@
+#include "simulation/plan/setup.h"
+
+#include <algorithm>
+
+#include "gossip/crypto/node_signature.h"
+#include "gossip/roster/entry.h"
+#include "simulation/core/dice.h"
+
+namespace simulation {
+namespace {
+
+// Where records are kept for minutes: between two moves nodes erase what is hidden, and are quiet.
+constexpr std::chrono::seconds kHorizonStep{60};
+constexpr std::chrono::seconds kHorizonLook{5};
+constexpr std::size_t kSurveyPartMin = 16;
+constexpr std::uint32_t kNameSlotsFew = 24;  // A push refers to half a dozen names.
+
+// A command leaves some two names in a store. So a survey of it takes a dozen parts or so, however
+// long the run is: each part is a way there and back, and pairs take turns. With a hundred parts,
+// peers on slow links survey for a minute after all are equal.
+std::size_t survey_part(const Options& options) {
+  const auto commands = static_cast<std::size_t>(options.length / options.command_every);
+  return std::max(kSurveyPartMin, commands / 8);
+}
+
+std::vector<std::optional<Setup>> configured(const Options& options) {
+  std::vector<gossip::PeerConfig> all;
+  std::vector<std::optional<Setup>> setups(options.nodes);
+  for (NodeIndex node = 0; node < options.nodes; ++node) {
+    Setup& setup = setups[node].emplace();
+    setup.identity = identity_of(options.seed, node, 0);
+    setup.letter = letter_of(node);
+    all.push_back({name_of(node), name_of(node), public_key_of(setup.identity)});
+  }
+  for (NodeIndex node = 0; node < options.nodes; ++node) {
+    setups[node]->peers = all;
+    setups[node]->peers.erase(setups[node]->peers.begin() + static_cast<std::ptrdiff_t>(node));
+  }
+  return setups;
+}
+
+gossip::Member founder(const Setup& setup, NodeIndex node) {
+  return {public_key_of(setup.identity),
+          verify_key_of(setup.identity),
+          name_of(node),
+          name_of(node),
+          setup.letter,
+          gossip::RosterState::kActive,
+          1};
+}
+
+}  // namespace
+
+gossip::PrivateKey identity_of(std::uint64_t seed, NodeIndex node, std::uint64_t folder) {
+  Dice dice(seed, "keys", folder << 32 | node);
+  return gossip::draw_private_key(dice.rng());
+}
+
+gossip::SigningSeed operator_seed(std::uint64_t seed) {
+  Dice dice(seed, "operator");
+  return gossip::draw_signing_seed(dice.rng());
+}
+
+std::vector<std::optional<Setup>> first_setups(const Options& options) {
+  if (options.members == 0) return configured(options);
+  const gossip::SigningSeed by = operator_seed(options.seed);
+  Setup shared;
+  Dice dice(options.seed, "cluster secret");
+  dice.rng().fill(shared.cluster_secret.emplace().bytes);
+  shared.operators = {verify_key_of(by)};
+  std::vector<std::optional<Setup>> setups(options.nodes);
+  for (NodeIndex node = 0; node < options.members; ++node) {
+    Setup setup;
+    setup.identity = identity_of(options.seed, node, 0);
+    setup.letter = letter_of(node);
+    shared.roster.push_back(
+        to_record(kClusterName, sign_as_operator(kClusterName, founder(setup, node), by)));
+    setups[node] = std::move(setup);
+  }
+  for (NodeIndex node = 0; node < options.members; ++node) {
+    setups[node]->operators = shared.operators;
+    setups[node]->roster = shared.roster;
+    setups[node]->cluster_secret = shared.cluster_secret;
+  }
+  return setups;
+}
+
+node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setup& setup) {
+  using std::chrono::duration_cast;
+  using std::chrono::milliseconds;
+  node::ReplicaConfig config;
+  config.letter = setup.letter;
+  config.name = name_of(node);
+  config.signing_secret = kSigningSecret;
+  config.slack_calls = options.slack_calls == 1;
+  config.admin_tokens = {
+      {"checker", node::AdminRole::kReader, node::hash_token(kReaderToken)},
+      {"operator", node::AdminRole::kOperator, node::hash_token(kOperatorToken)}};
+  gossip::Config& gossip = config.gossip;
+  gossip.cluster = kClusterName;
+  gossip.identity = setup.identity;
+  gossip.offer_after = duration_cast<milliseconds>(options.offer_after);
+  gossip.offer_rows_max = options.offer_rows;
+  if (options.offer_rows < Options().offer_rows) {  // As small as the stores are.
+    gossip.survey_min = 6;
+    gossip.survey_part_max = survey_part(options);
+    gossip.name_slots = kNameSlotsFew;
+  }
+  gossip.walk_after = duration_cast<milliseconds>(options.walk_after);
+  gossip.compare_every = duration_cast<milliseconds>(options.compare_every);
+  gossip.mesh_max = options.mesh_max;
+  gossip.peers = setup.peers;
+  gossip.operators = setup.operators;
+  gossip.roster = setup.roster;
+  gossip.cluster_secret = setup.cluster_secret;
+  if (!setup.operators.empty()) gossip.address = name_of(node);
+  if (options.keep == 0us) return config;
+  config.retention.keep = duration_cast<std::chrono::seconds>(options.keep);
+  config.retention.step = kHorizonStep;
+  config.retention.look_every = kHorizonLook;
+  return config;
+}
+
+}  // namespace simulation

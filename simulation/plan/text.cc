@@ -1,0 +1,307 @@
+// The written form of a Plan, one line for each thing:
+//
+//   options seed=7 nodes=5 ...
+//   0:12.345000 command trigger=12 user=U3 channel=C2 to=a,b*,c doubles=b@0:01.000000* text=3 !done
+//   0:13.000000 command trigger=13 user=U3 channel=C2 to=a@0:02.000000,c doubles= text=take 3
+//   0:14.000000 press trigger=14 user=U3 channel=C2 looked=0:05.000000 to=a doubles= text=done 3
+//   0:20.000000 fault partition for=0:20.000000 nodes=a,c amount=0 salt=77
+//   0:21.000000 order join about=d token=t1 to=a,b
+//
+// '*' marks a delivery with a signature of its own, '@' one that comes so much later. Lines that
+// begin with '#' are remarks. By hand, trigger, doubles, amount and salt may be left out.
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+
+#include "crdt/base/number_in.h"
+#include "simulation/plan/plan.h"
+#include "slack/fake/workspace.h"
+
+namespace simulation {
+namespace {
+
+constexpr std::string_view kOptions = "options ";
+constexpr std::string_view kText = "text=";
+constexpr Duration kStay = 1min;  // For last words, once all is healed.
+
+std::string word_of(const Delivery& delivery) {
+  std::string text(1, letter_of(delivery.node));
+  if (delivery.after > 0us) text += '@' + to_text(delivery.after);
+  return text + (delivery.resigned ? "*" : "");
+}
+
+std::string list_of(const std::vector<Delivery>& deliveries) {
+  std::string text;
+  for (const Delivery& delivery : deliveries) {
+    text.append(text.empty() ? "" : ",").append(word_of(delivery));
+  }
+  return text;
+}
+
+std::string line_of(const Command& command) {
+  const std::string kind = command.looked ? " press" : " command";
+  const std::string looked = command.looked ? " looked=" + to_text(*command.looked) : "";
+  return to_text(command.at) + kind + " trigger=" + std::to_string(command.trigger) +
+         " user=" + command.user + " channel=" + command.channel + looked +
+         " to=" + list_of(command.attempts) + " doubles=" + list_of(command.doubles) +
+         " text=" + command.text;
+}
+
+std::string line_of(const Fault& fault) {
+  std::string nodes = names_of(fault.nodes);
+  std::erase(nodes, ' ');
+  return to_text(fault.at) + " fault " + std::string(info_of(fault.kind).name) +
+         " for=" + to_text(fault.lasts) + " nodes=" + nodes +
+         " amount=" + std::to_string(fault.amount) + " salt=" + std::to_string(fault.salt);
+}
+
+std::string line_of(const Order& order) {
+  std::string peers = names_of(order.peers);
+  std::erase(peers, ' ');
+  std::string text = to_text(order.at) + " order ";
+  text += all_orders()[static_cast<std::size_t>(order.kind)].name;
+  return text + " about=" + order.about + " token=" + order.token + " to=" + peers;
+}
+
+std::string_view take(std::string_view& text, char until) {
+  const std::size_t end = std::min(text.find(until), text.size());
+  const std::string_view taken = text.substr(0, end);
+  text.remove_prefix(std::min(end + 1, text.size()));
+  return taken;
+}
+
+std::optional<NodeIndex> parse_node(std::string_view text, std::uint64_t nodes) {
+  if (text.size() != 1 || text.front() < 'a') return std::nullopt;
+  const auto node = static_cast<NodeIndex>(text.front() - 'a');
+  return node < nodes ? std::optional(node) : std::nullopt;
+}
+
+std::optional<std::vector<Delivery>> parse_deliveries(std::string_view text, std::uint64_t nodes) {
+  std::vector<Delivery> deliveries;
+  while (!text.empty()) {
+    std::string_view one = take(text, ',');
+    Delivery delivery;
+    delivery.resigned = one.ends_with('*');
+    if (delivery.resigned) one.remove_suffix(1);
+    const auto node = parse_node(take(one, '@'), nodes);
+    const auto after = one.empty() ? Time{} : parse_time(one);
+    if (!node || !after) return std::nullopt;
+    delivery.node = *node;
+    delivery.after = *after;
+    deliveries.push_back(delivery);
+  }
+  return deliveries;
+}
+
+using Fields = std::map<std::string_view, std::string_view>;
+
+Fields parse_fields(std::string_view line) {
+  Fields fields;
+  while (!line.empty()) {
+    if (line.starts_with(kText)) {
+      fields["text"] = line.substr(kText.size());
+      return fields;
+    }
+    std::string_view value = take(line, ' ');
+    const std::string_view name = take(value, '=');
+    fields[name] = value;
+  }
+  return fields;
+}
+
+// The fields of one line, each taken once; the first that is wrong is the line's error.
+class Reader {
+ public:
+  Reader(std::string_view line, std::uint64_t nodes) : fields_(parse_fields(line)), nodes_(nodes) {}
+
+  [[nodiscard]] bool has(std::string_view name) const { return fields_.contains(name); }
+
+  std::string_view take(std::string_view name) {
+    const auto found = fields_.find(name);
+    if (found == fields_.end()) {
+      complain("is missing", name, "");
+      return {};
+    }
+    const std::string_view value = found->second;
+    fields_.erase(found);
+    return value;
+  }
+
+  // Where the line has no such field, `otherwise`.
+  std::uint64_t number(std::string_view name, std::uint64_t otherwise) {
+    if (!has(name)) return otherwise;
+    const std::string_view text = take(name);
+    const auto number = crdt::number_in<std::uint64_t>(text);
+    if (!number) complain("is no number", name, text);
+    return number.value_or(0);
+  }
+
+  Time time(std::string_view name) {
+    const std::string_view text = take(name);
+    const auto time = parse_time(text);
+    if (!time) complain("is no time like 0:20.000000", name, text);
+    return time.value_or(Time{});
+  }
+
+  std::vector<Delivery> deliveries(std::string_view name) {
+    const std::string_view text = take(name);
+    auto deliveries = parse_deliveries(text, nodes_);
+    if (!deliveries) complain("is no list of nodes like a,b*,c@0:01.000000", name, text);
+    return deliveries ? std::move(*deliveries) : std::vector<Delivery>{};
+  }
+
+  std::vector<NodeIndex> nodes(std::string_view name) {
+    std::vector<NodeIndex> nodes;
+    const std::string_view all = take(name);
+    for (std::string_view rest = all; !rest.empty();) {
+      const auto node = parse_node(simulation::take(rest, ','), nodes_);
+      if (!node) complain("is no list of nodes like a,c", name, all);
+      nodes.push_back(node.value_or(0));
+    }
+    return nodes;
+  }
+
+  void complain(std::string_view what, std::string_view name, std::string_view value) {
+    if (!error_.empty()) return;
+    error_.append(name).append("=").append(value).append(" ").append(what);
+  }
+
+  [[nodiscard]] crdt::Result<void> end() {
+    if (!fields_.empty()) complain("is not known here", fields_.begin()->first, "");
+    if (!error_.empty()) return crdt::Error(error_);
+    return {};
+  }
+
+ private:
+  Fields fields_;
+  std::uint64_t nodes_;
+  std::string error_;
+};
+
+bool is_channel(std::string_view text, const Options& options) {
+  const auto number =
+      crdt::number_in<std::uint64_t>(text.substr(std::min<std::size_t>(1, text.size())));
+  return text.starts_with('C') && number && *number >= 1 && *number <= options.channels;
+}
+
+crdt::Result<void> parse_command(Time at, std::string_view line, bool pressed, Plan& plan,
+                                 std::set<std::uint64_t>& triggers) {
+  Reader in(line, plan.options.nodes);
+  Command command;
+  command.at = at;
+  if (pressed) command.looked = in.time("looked");
+  command.trigger = in.number("trigger", triggers.empty() ? 1 : *triggers.rbegin() + 1);
+  command.user = in.take("user");
+  command.channel = in.take("channel");
+  command.attempts = in.deliveries("to");
+  if (in.has("doubles")) command.doubles = in.deliveries("doubles");
+  command.text = in.take("text");
+  if (!is_channel(command.channel, plan.options)) {
+    in.complain("is no channel of this run: it has C1 to C" + std::to_string(plan.options.channels),
+                "channel", command.channel);
+  }
+  if (command.attempts.empty()) in.complain("names no node", "to", "");
+  if (command.attempts.size() > kAttemptsMax) in.complain("names more than four nodes", "to", "");
+  if (!triggers.insert(command.trigger).second) {
+    in.complain("is another command's, too: Slack names each once", "trigger",
+                std::to_string(command.trigger));
+  }
+  plan.commands.push_back(std::move(command));
+  return in.end();
+}
+
+crdt::Result<void> parse_fault(Time at, std::string_view line, Plan& plan) {
+  const std::string_view name = take(line, ' ');
+  const auto info = std::find_if(all_faults().begin(), all_faults().end(),
+                                 [&](const FaultInfo& known) { return known.name == name; });
+  if (info == all_faults().end()) {
+    return crdt::Error("there is no fault called \"" + std::string(name) + "\"");
+  }
+  Reader in(line, plan.options.nodes);
+  Fault fault{info->kind,          at, in.time("for"), in.nodes("nodes"), in.number("amount", 0),
+              in.number("salt", 0)};
+  plan.faults.push_back(std::move(fault));
+  return in.end();
+}
+
+crdt::Result<void> parse_order(Time at, std::string_view line, Plan& plan) {
+  const std::string_view name = take(line, ' ');
+  const auto info = std::find_if(all_orders().begin(), all_orders().end(),
+                                 [&](const OrderInfo& known) { return known.name == name; });
+  if (info == all_orders().end()) {
+    return crdt::Error("operators give no order called \"" + std::string(name) + "\"");
+  }
+  Reader in(line, plan.options.nodes);
+  Order order{info->kind, at, std::string(in.take("about")), std::string(in.take("token")),
+              in.nodes("to")};
+  if (order.peers.empty()) in.complain("names no node", "to", "");
+  if (is_about_machine(order.kind) && !parse_node(order.about, plan.options.nodes)) {
+    in.complain("is no node", "about", order.about);
+  }
+  plan.orders.push_back(std::move(order));
+  return in.end();
+}
+
+crdt::Result<void> parse_line(std::string_view line, Plan& plan,
+                              std::set<std::uint64_t>& triggers) {
+  const std::string_view time = take(line, ' ');
+  const auto at = parse_time(time);
+  if (!at) return crdt::Error("\"" + std::string(time) + "\" is no time like 0:20.000000");
+  const std::string_view kind = take(line, ' ');
+  const Time over = plan.options.length + (kind == "fault" ? 0s : kStay);
+  if (*at > over) {
+    return crdt::Error("too late: the run is over at " + to_text(plan.options.length) +
+                       ", as its options say (length_us)");
+  }
+  if (kind == "command" || kind == "press") {
+    return parse_command(*at, line, kind == "press", plan, triggers);
+  }
+  if (kind == "fault") return parse_fault(*at, line, plan);
+  if (kind == "order" && plan.options.members > 0) return parse_order(*at, line, plan);
+  if (kind == "order") return crdt::Error("only a run with members=2 or more has operators");
+  return crdt::Error("\"" + std::string(kind) + "\" is no command, press, order or fault");
+}
+
+}  // namespace
+
+std::string to_text(const Plan& plan) {
+  std::vector<std::pair<Time, std::string>> lines;
+  for (const Fault& fault : plan.faults) lines.emplace_back(fault.at, line_of(fault));
+  for (const Order& order : plan.orders) lines.emplace_back(order.at, line_of(order));
+  for (const Command& command : plan.commands) lines.emplace_back(command.at, line_of(command));
+  std::stable_sort(lines.begin(), lines.end(),
+                   [](const auto& a, const auto& b) { return a.first < b.first; });
+  std::string text = std::string(kOptions) + to_text(plan.options) + "\n";
+  for (const auto& [at, line] : lines) text += line + "\n";
+  return text;
+}
+
+crdt::Result<Plan> parse_plan(std::string_view text) {
+  Plan plan;
+  std::size_t number = 0;
+  bool has_options = false;
+  std::set<std::uint64_t> triggers;
+  while (!text.empty()) {
+    const std::string_view line = take(text, '\n');
+    ++number;
+    if (line.empty() || line.starts_with('#')) continue;
+    if (!has_options && line.starts_with(kOptions)) {
+      auto options = parse_options(line.substr(kOptions.size()));
+      if (!options) {
+        return crdt::Error("line " + std::to_string(number) + ": " + options.error().message);
+      }
+      plan.options = std::move(*options);
+      has_options = true;
+      continue;
+    }
+    if (!has_options) break;
+    if (const auto read = parse_line(line, plan, triggers); !read) {
+      return crdt::Error("line " + std::to_string(number) + ": " + read.error().message);
+    }
+  }
+  if (!has_options) return crdt::Error("a plan begins with a line of options");
+  return plan;
+}
+
+}  // namespace simulation

@@ -1,0 +1,232 @@
+#include "simulation/report/shrink.h"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace simulation {
+namespace {
+
+constexpr Duration kAfterLast = 3s;  // Between the last line of a plan and healing.
+constexpr Duration kGapMax = 4s;     // Where nothing happens for longer, nothing is waited for.
+
+// What is taken out changes every delay after it, and a race that needs one in a hundred is gone.
+// So a plan has several chances, each with delays of its own: more of them the quicker it runs.
+constexpr std::uint64_t kDrawsMax = 16;
+constexpr std::uint64_t kEventsDrawn = 240;     // In all draws of one plan, about.
+constexpr std::uint64_t kNextDraw = 1'000'003;  // From seed to seed: not one that people try next.
+
+class Shrinker {
+ public:
+  Shrinker(const Plan& plan, const Failure& failure, const Try& attempt, std::size_t at_once)
+      : best_{plan, failure, 0}, attempt_(attempt), at_once_(at_once) {}
+
+  Shrunk run() {
+    end_at_failure();
+    std::size_t before = 0;
+    do {
+      before = size();
+      keep_one_channel();
+      thin_named(&Command::channel);
+      thin_named(&Command::user);
+      thin([](Plan& plan) -> std::vector<Fault>& { return plan.faults; });
+      thin([](Plan& plan) -> std::vector<Order>& { return plan.orders; });
+      drop_nodes();
+      thin([](Plan& plan) -> std::vector<Command>& { return plan.commands; });
+      simplify();
+    } while (size() < before && best_.tries < kTriesMax);
+    return std::move(best_);
+  }
+
+ private:
+  [[nodiscard]] std::size_t size() const {
+    return events_of(best_.plan) + best_.plan.options.nodes;
+  }
+
+  bool take(Plan plan) {
+    if (plan == best_.plan) return false;
+    const std::uint64_t draws =
+        std::clamp<std::uint64_t>(kEventsDrawn / (events_of(plan) + 1), 1, kDrawsMax);
+    for (std::uint64_t drawn = 0; drawn < draws && best_.tries < kTriesMax;) {
+      std::vector<Plan> plans;
+      const std::uint64_t most = std::min<std::uint64_t>(at_once_, kTriesMax - best_.tries);
+      for (; plans.size() < most && drawn < draws; ++drawn, plan.options.seed += kNextDraw) {
+        plans.push_back(plan);
+      }
+      const Failures failures = attempt_(plans);
+      const auto same = std::find_if(failures.begin(), failures.end(), [this](const auto& failure) {
+        return failure && failure->kind == best_.failure.kind &&
+               failure->property == best_.failure.property;
+      });
+      if (same == failures.end()) {
+        best_.tries += plans.size();
+        continue;
+      }
+      // Those behind it were in vain: one after the other they would not have been tried.
+      const auto at = static_cast<std::size_t>(same - failures.begin());
+      best_.tries += at + 1;
+      best_.plan = std::move(plans[at]);
+      best_.failure = **same;
+      return true;
+    }
+    return false;
+  }
+
+  // What comes later has no part in it.
+  void end_at_failure() {
+    Plan plan = best_.plan;
+    const Time end = best_.failure.at;
+    if (end >= plan.options.length) return;
+    std::erase_if(plan.commands, [&](const Command& command) { return command.at > end; });
+    std::erase_if(plan.faults, [&](const Fault& fault) { return fault.at > end; });
+    std::erase_if(plan.orders, [&](const Order& order) { return order.at > end; });
+    take(std::move(plan));
+    end_sooner();
+  }
+
+  // Most failures are one document's, and tell which.
+  void keep_one_channel() {
+    std::set<std::string> channels;
+    for (const Command& command : best_.plan.commands) channels.insert(command.channel);
+    for (const std::string& channel : channels) {
+      if (channels.size() == 1 || !names(best_.failure.detail, channel)) continue;
+      Plan plan = best_.plan;
+      std::erase_if(plan.commands, [&](const Command& c) { return c.channel != channel; });
+      if (take(std::move(plan))) return;
+    }
+  }
+
+  static bool names(const std::string& text, const std::string& name) {
+    const std::size_t at = text.find(name);
+    const std::size_t end = at + name.size();
+    return at != std::string::npos && (end == text.size() || text[end] < '0' || text[end] > '9');
+  }
+
+  // Takes out all that some people typed, or all in some channels: half of them at first.
+  void thin_named(std::string Command::*name) {
+    std::set<std::string> all;
+    for (const Command& command : best_.plan.commands) all.insert(command.*name);
+    std::vector<std::string> left(all.begin(), all.end());
+    for (std::size_t count = (left.size() + 1) / 2; count > 0; count = smaller(count)) {
+      for (std::size_t at = 0; at < left.size();) {
+        const auto from = left.begin() + static_cast<std::ptrdiff_t>(at);
+        const auto to =
+            left.begin() + static_cast<std::ptrdiff_t>(std::min(at + count, left.size()));
+        const std::set<std::string> out(from, to);
+        Plan plan = best_.plan;
+        std::erase_if(plan.commands, [&](const Command& c) { return out.contains(c.*name); });
+        if (take(std::move(plan))) {
+          left.erase(from, to);
+        } else {
+          at += count;
+        }
+      }
+    }
+  }
+
+  static std::size_t smaller(std::size_t count) { return count == 1 ? 0 : (count + 1) / 2; }
+
+  // Takes out runs of a list, half of it at first, single ones at last.
+  template <class ListOf>
+  void thin(ListOf list_of) {
+    std::size_t count = (list_of(best_.plan).size() + 1) / 2;
+    for (; count > 0; count = smaller(count)) {
+      for (std::size_t at = 0; at < list_of(best_.plan).size();) {
+        Plan plan = best_.plan;
+        auto& list = list_of(plan);
+        const auto from = list.begin() + static_cast<std::ptrdiff_t>(at);
+        list.erase(from,
+                   list.begin() + static_cast<std::ptrdiff_t>(std::min(at + count, list.size())));
+        if (!take(std::move(plan))) at += count;
+      }
+    }
+  }
+
+  // One node less, its part taken over by the others.
+  void drop_nodes() {
+    while (best_.plan.options.nodes > (best_.plan.options.members > 0 ? kMembersMin : 1)) {
+      Plan plan = best_.plan;
+      const std::uint64_t nodes = --plan.options.nodes;
+      plan.options.members = std::min(plan.options.members, nodes);
+      std::erase_if(plan.orders, [&](Order& order) {
+        std::erase_if(order.peers, [&](NodeIndex peer) { return peer >= nodes; });
+        if (order.peers.empty() || !is_about_machine(order.kind)) return order.peers.empty();
+        return static_cast<NodeIndex>(order.about.front() - 'a') >= nodes;
+      });
+      for (Command& command : plan.commands) {
+        for (Delivery& delivery : command.attempts) delivery.node %= nodes;
+        for (Delivery& delivery : command.doubles) delivery.node %= nodes;
+      }
+      for (Fault& fault : plan.faults) {
+        std::erase_if(fault.nodes, [&](NodeIndex node) { return node >= nodes; });
+      }
+      if (!take(std::move(plan))) return;
+    }
+  }
+
+  void simplify() {
+    Plan plan = best_.plan;
+    for (Command& command : plan.commands) command.doubles.clear();
+    take(std::move(plan));
+    for (std::size_t i = 0; i < best_.plan.commands.size(); ++i) {
+      plan = best_.plan;
+      plan.commands[i].doubles.clear();
+      take(std::move(plan));
+    }
+    plan = best_.plan;
+    for (Command& command : plan.commands) command.attempts.resize(1);
+    take(std::move(plan));
+    close_gaps();
+    end_sooner();
+  }
+
+  // All lines move up by what is left out before them.
+  void close_gaps() {
+    Plan plan = best_.plan;
+    std::set<Time> moments;
+    for (const Command& command : plan.commands) moments.insert(command.at);
+    for (const Fault& fault : plan.faults) moments.insert(fault.at);
+    for (const Order& order : plan.orders) moments.insert(order.at);
+    const auto earlier = [&](Time at) {
+      Duration out{};
+      Time before{};
+      for (const Time moment : moments) {
+        if (moment > at) break;
+        out += std::max(0us, moment - before - kGapMax);
+        before = moment;
+      }
+      return at - out;
+    };
+    for (Command& command : plan.commands) command.at = earlier(command.at);
+    for (Fault& fault : plan.faults) fault.at = earlier(fault.at);
+    for (Order& order : plan.orders) order.at = earlier(order.at);
+    take(std::move(plan));
+  }
+
+  void end_sooner() {
+    Plan plan = best_.plan;
+    Time last{};
+    for (const Command& command : plan.commands) last = std::max(last, command.at);
+    for (const Order& order : plan.orders) last = std::max(last, order.at);
+    for (const Fault& fault : plan.faults) {
+      if (fault.kind != FaultKind::kBroken) last = std::max(last, fault.at + fault.lasts);
+    }
+    plan.options.length = std::min(plan.options.length, last + kAfterLast);
+    for (Fault& fault : plan.faults) fault.at = std::min<Time>(fault.at, plan.options.length);
+    take(std::move(plan));
+  }
+
+  Shrunk best_;
+  const Try& attempt_;
+  std::size_t at_once_;
+};
+
+}  // namespace
+
+Shrunk shrink(const Plan& plan, const Failure& failure, const Try& attempt, std::size_t at_once) {
+  return Shrinker(plan, failure, attempt, at_once).run();
+}
+
+}  // namespace simulation

@@ -1,0 +1,168 @@
+// Operators: carry out a plan's orders as the commands of `muster` do, over the nodes' admin API.
+//
+// Shape    an order is given to one peer that serves; refused or not answered, its author gives it
+//          to the next, after some seconds, until somebody does it. What lost disks took back is
+//          ordered again when all is healed.
+// Laws     when all is healed every order can be carried out: a join that was broken off is run
+//          again, with its token while that is good, and ends whole.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "simulation/check/gatekeeper.h"
+#include "simulation/cluster/joining.h"
+#include "simulation/cluster/nemesis.h"
+#include "simulation/cluster/store_view.h"
+#include "simulation/plan/plan.h"
+
+namespace simulation {
+
+class Operators {
+ public:
+  // What the rest of a run must hear.
+  struct Hooks {
+    std::function<void(NodeIndex machine)> on_loss;  // Its disk may hold what nobody else has.
+    std::function<void(NodeIndex joiner, NodeIndex sponsor)> on_join_step;
+    std::function<void(const std::string& channel)> on_forget;
+    std::function<void()> on_shared_letter;  // Two nodes have it, or had.
+  };
+
+  Operators(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Coverage& coverage,
+            Gatekeeper& gatekeeper, Hooks hooks);
+
+  void schedule();
+
+  // All is healed: what was lost is ordered again, and nobody waits long any more.
+  void hurry();
+
+  // Has these nodes, which have converged, say who belongs to the cluster, and tries at each of
+  // them every token that was revoked. The gatekeeper judges what they answer.
+  void inspect(const std::vector<NodeIndex>& nodes);
+
+  [[nodiscard]] bool idle() const { return open_ == 0; }
+  // What is not carried out yet, and why.
+  [[nodiscard]] std::string open_orders() const;
+  // Nobody came or went for so long that all have heard of it.
+  [[nodiscard]] bool calm() const;
+  // Those who were removed whatever they had, and may have it still.
+  [[nodiscard]] const std::set<NodeIndex>& forced_out() const { return forced_out_; }
+
+  struct Answer {
+    int status = 0;  // 0: none came.
+    nlohmann::json body;
+
+    [[nodiscard]] std::string trouble() const;  // As it was told.
+  };
+  using Then = std::function<void(const Answer&)>;
+  struct Question {
+    std::string method;
+    std::string target;
+    nlohmann::json body;
+    std::string token = kOperatorToken;
+  };
+  void ask(NodeIndex peer, const Question& question, Then then);
+
+  // What is in files that somebody will import yet: a lost disk does not take it away.
+  [[nodiscard]] std::vector<Outline> files_to_import() const;
+
+ private:
+  static constexpr Duration kPauseHurried = 300ms;               // Once all is healed.
+  static constexpr Duration kRecoversIn = Nemesis::kRecoversIn;  // Of who comes or goes, too.
+
+  struct State {
+    std::size_t tries = 0;
+    bool done = false;
+    std::string trouble;  // Why it was not carried out at the last try.
+    // Of joins.
+    std::uint64_t folder = 0;
+    std::vector<gossip::Token> tokens;  // That may have let it in already: each is tried again.
+    std::size_t next_token = 0;
+    std::string broken_off;
+    bool clears_up = false;  // It removes who is there instead, until that is done.
+    // Of removals: it was done before, and forgotten by all others.
+    bool forced = false;
+  };
+
+  void give(std::size_t order);
+  void done(std::size_t order);
+  void again(std::size_t order, const std::string& why);
+  // All is healed for so long that whatever anybody has heard of reached everybody.
+  [[nodiscard]] bool all_told() const;
+  // Of those that serve, the one whose turn it is.
+  [[nodiscard]] NodeIndex peer_for(std::size_t order) const;
+
+  void invite(std::size_t order);
+  using OnToken = std::function<void(const gossip::Token& token)>;
+  void make_token(std::size_t order, const OnToken& then);
+  [[nodiscard]] std::pair<gossip::Token, nlohmann::json> draw_token(std::size_t order,
+                                                                    const nlohmann::json& roster);
+  void join(std::size_t order);
+  void join_with(std::size_t order, const gossip::Token& token);
+  void refused(std::size_t order, const std::string& why);
+  void empty(NodeIndex machine);
+  void set_up(std::size_t order, const gossip::Token& token, const gossip::JoinAnswer& answer);
+
+  [[nodiscard]] bool emptied(NodeIndex machine) const;
+  [[nodiscard]] bool stands_at(NodeIndex machine, const gossip::PublicKey& node) const;
+  void change(std::size_t order, gossip::RosterState state);
+  void sign(std::size_t order, NodeIndex peer, const nlohmann::json& row,
+            gossip::RosterState state);
+  void stands(std::size_t order, gossip::RosterState state, const crdt::Bytes& entry);
+
+  void grant(std::size_t order);
+  void revoke(std::size_t order);
+  void knock(std::size_t order);
+  void forget(std::size_t order);
+
+  // With a write concern that the dice choose. `holders` are the peers that the answer names, but
+  // for the asked one if it has lost its disk since, and for others that lost theirs lately.
+  using ThenHeld = std::function<void(const Answer&, const std::vector<NodeIndex>& holders)>;
+  void ask_and_wait(std::size_t order, NodeIndex peer, Question question, const ThenHeld& then);
+
+  void write_file(std::size_t order);
+  void import_file(std::size_t order);
+
+  void watch_drained(NodeIndex machine, const crdt::Bytes& entry, std::uint64_t version);
+  [[nodiscard]] NodeIndex machine_of(std::size_t order) const;
+  void order_anew(std::size_t order, NodeIndex machine);
+  [[nodiscard]] bool known_elsewhere(NodeIndex machine, const crdt::Bytes& entry);
+
+  struct File {
+    nlohmann::json lines;
+    Outline outline;
+  };
+
+  const Plan& plan_;
+  Cluster& cluster_;
+  Scheduler& scheduler_;
+  Coverage& coverage_;
+  Gatekeeper& gatekeeper_;
+  Hooks hooks_;
+  Dice dice_;
+  gossip::SigningSeed seed_;
+  std::vector<State> states_;
+  std::map<std::string, gossip::Token> tokens_;
+  std::map<std::string, File> files_;
+  // The entry that lets each machine's node in, or removed it, and the order that did it.
+  std::map<NodeIndex, std::pair<crdt::Bytes, std::size_t>> entries_;
+  std::map<char, gossip::PublicKey> letters_;
+  std::set<NodeIndex> forced_out_;
+  std::set<NodeIndex> joining_;                     // Somebody types `muster join` there.
+  std::map<NodeIndex, gossip::PublicKey> leaving_;  // Whose removal is not confirmed.
+  std::map<NodeIndex, Time> drained_;               // Since when nothing is sent there.
+  std::map<NodeIndex, std::uint64_t> versions_;     // Of the latest entry signed about its node.
+  std::size_t open_ = 0;
+  std::uint64_t asked_ = 0;
+  std::uint64_t folders_ = 0;
+  Time busy_until_{};
+  std::optional<Time> hurried_;  // Since when.
+};
+
+}  // namespace simulation

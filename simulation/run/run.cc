@@ -1,0 +1,496 @@
+#include "simulation/run/run.h"
+
+#include <algorithm>
+#include <memory>
+#include <set>
+#include <stdexcept>
+
+#include "crdt/base/check.h"
+#include "gossip/swim/membership.h"
+#include "simulation/check/archive.h"
+#include "simulation/check/beliefs.h"
+#include "simulation/check/boards.h"
+#include "simulation/check/cursor_watch.h"
+#include "simulation/check/equality.h"
+#include "simulation/check/oracle.h"
+#include "simulation/cluster/checked_signatures.h"
+#include "simulation/cluster/nemesis.h"
+#include "simulation/cluster/shared_secrets.h"
+#include "simulation/disk/journaled_disk.h"
+#include "simulation/disk/lmdb_disk.h"
+#include "simulation/run/diagram_watch.h"
+#include "simulation/run/liars.h"
+#include "simulation/run/operators.h"
+#include "simulation/run/traffic.h"
+
+namespace simulation {
+namespace {
+
+constexpr Duration kCheckEvery = 100s;  // A checker at one node while the run goes on.
+constexpr Duration kErased = 15s;       // After a move: 256 rows each quarter of a second.
+constexpr Duration kPoll = 100ms;       // For convergence.
+// From equal stores to quiet ones: acknowledgements; and a link that was silent when all was healed
+// is missed when its peer is probed over it, whose turn comes every second period, and 4 s later,
+// takes 2 s to be dialled again, and the new one is talked over. A slow peer's periods are longer.
+constexpr Duration kSettle = 25s;
+constexpr Duration kProbedEvery = 2 * gossip::Membership::kPeriod;  // Times the other peers.
+constexpr Duration kQuiet = 10s;  // Watched for stores that still change.
+// After the quiet every link was probed. Where a remainder stays broken, a peer may be doubted on
+// its word at any time; refuting takes a round of news or two.
+constexpr Duration kBelieveMax = 10s;
+constexpr Duration kToldMax = 30s;  // A peer that was away is linked within ten.
+// Where dots were minted twice: two comparisons, a minute apart at most, and two new runs.
+constexpr Duration kHealMax = 5min;
+constexpr Duration kOrdersMax = 2min;  // For the last orders to be carried out after healing.
+constexpr Duration kInspected = 6s;
+// Slack pins 20 messages a minute; where 200 channels have their first board only now, ten minutes.
+constexpr Duration kBoardsMax = 30min;
+constexpr Duration kBoardsPoll = 5s;
+constexpr Duration kBoardsRest = 1min;  // Longer than anybody waits for an answer of Slack's.
+constexpr Duration kTrafficMax = 60s;   // For the last commands to be answered after healing.
+// A link's end and second: where there are two peers, 1.25 probes and as many answers, sealed.
+constexpr std::uint64_t kQuietBytesMax = 150;
+constexpr std::uint64_t kQueueMax = 8'192;  // Of events: far above what a second brings.
+constexpr std::uint64_t kBytesFixed = 256 << 10;
+constexpr std::uint64_t kBytesPerChange = 24 << 10;  // Stored: document, log, records, marks.
+
+class Runner {
+ public:
+  Runner(const Plan& plan, const RunSettings& settings)
+      : plan_(plan),
+        trace_(trace_of(settings)),
+        archive_(scheduler_, coverage_, verdict_),
+        cluster_(plan.options, scheduler_, trace_, coverage_, storage_of(settings)),
+        oracle_(plan_, coverage_, verdict_),
+        traffic_(plan_, cluster_, scheduler_, coverage_, oracle_,
+                 [this] { return nemesis_.calm() && operators_.calm(); }),
+        nemesis_(plan.options, cluster_, scheduler_, coverage_,
+                 [this](NodeIndex node) { on_loss(node); }),
+        gatekeeper_(cluster_, scheduler_, coverage_, verdict_),
+        operators_(plan_, cluster_, scheduler_, coverage_, gatekeeper_, hooks()),
+        cursors_(plan.options.seed, cluster_, archive_, nemesis_),
+        beliefs_(cluster_, [this](Duration time) { return pass(time), good(); }),
+        liars_(plan, scheduler_, coverage_, verdict_),
+        looks_(plan.options.seed, "looks") {
+    for (NodeIndex node = 0; node < cluster_.size(); ++node) {
+      archive_.add_node(cluster_.disk(node));
+    }
+    cluster_.network().lead_through(settings.middle != nullptr ? *settings.middle : liars_);
+    if (settings.diagram != nullptr) watch_.emplace(*settings.diagram, cluster_);
+  }
+
+  Report run() {
+    try {
+      play();
+    } catch (const std::runtime_error& error) {  // Of a store that nobody can read.
+      fail("safety", "stores stay readable", error.what());
+    }
+    if (watch_) watch_->finish(scheduler_.now());
+    return report();
+  }
+
+ private:
+  void play() {
+    traffic_.schedule();
+    nemesis_.schedule(plan_.faults);
+    operators_.schedule();
+    if (plan_.options.members > 0) gatekeeper_.schedule();
+    for (Time at = kCheckEvery; at < plan_.options.length; at += kCheckEvery) {
+      scheduler_.at(at, [this] { look(looks_.below(cluster_.size())); });
+    }
+    pass(plan_.options.length);
+    nemesis_.heal();
+    traffic_.hurry();
+    operators_.hurry();
+    if (good()) finish_orders();
+    if (good()) finish_traffic();
+    if (good()) converge();
+    for (const NodeIndex node : operators_.forced_out()) on_loss(node);
+    if (good()) check_removed();
+    if (good()) show_boards();
+    if (good()) converge();
+    if (good()) be_quiet();
+    if (good()) check_beliefs();
+    if (good() && plan_.options.members > 0) inspect();
+    if (good()) rest_from_moves();
+    if (good()) check_cursors();
+    if (good()) converge();  // Slack may have answered a node just now, which is then on its way.
+    if (good()) check_all();
+    if (good()) check_calls();
+  }
+
+  Operators::Hooks hooks() {
+    return {[this](NodeIndex node) { on_loss(node); },
+            [this](NodeIndex joiner, NodeIndex sponsor) { nemesis_.on_join_step(joiner, sponsor); },
+            [this](const std::string& channel) { oracle_.forgotten(channel); },
+            [this] { oracle_.letter_shared(); }};
+  }
+
+  void finish_orders() {
+    const Time until = scheduler_.now() + kOrdersMax;
+    while (good() && !operators_.idle() && scheduler_.now() < until) pass(kPoll);
+    if (!good() || operators_.idle()) return;
+    fail("liveness", "after healing every order is carried out", operators_.open_orders());
+  }
+
+  // Whoever was removed has been refused for long enough: its machine is switched off.
+  void switch_off() {
+    for (NodeIndex node = 0; node < cluster_.size(); ++node) {
+      if (cluster_.place(node) == Place::kLeft) cluster_.retire(node);
+    }
+  }
+
+  void inspect() {
+    operators_.inspect(core());
+    pass(kInspected);
+  }
+
+  static Trace trace_of(const RunSettings& settings) {
+    Trace trace;
+    if (settings.keep_digests) trace.keep();
+    if (settings.describe) trace.describe(*settings.describe);
+    trace.draw(settings.diagram);
+    return trace;
+  }
+
+  [[nodiscard]] Storage storage_of(const RunSettings& settings) {
+    const Options& options = plan_.options;
+    Storage storage = settings.wrap                       ? memory_storage(settings.wrap)
+                      : options.store == StoreKind::kLmdb ? lmdb_storage(options.seed)
+                                                          : journaled_storage(options.seed);
+    if (options.keep == 0us) return storage;
+    storage.watch = [this](std::unique_ptr<node::Store> store, const Disk& disk) {
+      return archive_.watch(std::move(store), disk);
+    };
+    return storage;
+  }
+
+  [[nodiscard]] bool good() const { return !verdict_.failure(); }
+
+  void fail(std::string kind, std::string property, std::string detail) {
+    verdict_.fail({std::move(kind), std::move(property), std::move(detail), scheduler_.now()});
+  }
+
+  void pass(Duration time) {
+    const Time until = scheduler_.now() + time;
+    while (good() && scheduler_.step(until)) {
+      if (watch_) watch_->look(scheduler_.now());
+      vouch(cursors_.lacking_of_stored());
+      if (cluster_.queue_max() > kQueueMax) {
+        fail("bounds", "a node's queue stays short", std::to_string(cluster_.queue_max()));
+      }
+      if (!cluster_.restless().empty()) {
+        fail("bounds", "nobody is woken again and again for nothing", cluster_.restless());
+      }
+      // A comparison heals it, and so hides whatever made it.
+      const bool sound = nemesis_.damaged().empty() && nemesis_.put_back() == 0;
+      if (!cluster_.united().empty() && sound) {
+        fail("safety", "two states have two vectors", cluster_.united());
+      }
+      if (!cluster_.went_back().empty() && nemesis_.put_back() == 0) {
+        fail("safety", "nobody takes itself for put back who was not", cluster_.went_back());
+      }
+    }
+  }
+
+  // Who must agree in the end. A store with altered values is left out: peers heal it as soon as it
+  // is read or walked over, which may be after the run, and what it held alone nobody can heal.
+  [[nodiscard]] std::vector<NodeIndex> core() const {
+    std::vector<NodeIndex> nodes;
+    for (NodeIndex node = 0; node < cluster_.size(); ++node) {
+      if (nemesis_.broken().contains(node) || nemesis_.damaged().contains(node)) continue;
+      if (!cluster_.belongs(node)) continue;
+      nodes.push_back(node);
+    }
+    CHECK(!nodes.empty());  // Else anything would pass.
+    return nodes;
+  }
+
+  void finish_traffic() {
+    const Time until = scheduler_.now() + kTrafficMax;
+    while (good() && !traffic_.idle() && scheduler_.now() < until) pass(kPoll);
+    if (good() && !traffic_.idle()) fail("liveness", "every command ends", "some are still open");
+  }
+
+  void converge() {
+    const Time begin = scheduler_.now();
+    while (good() && !(unlinked(cluster_, core()).empty() && equal(cluster_, core()))) {
+      if (scheduler_.now() - begin > (nemesis_.put_back() > 0 ? kHealMax : kConvergeMax)) {
+        return fail("liveness", "after healing all peers become equal",
+                    differences(cluster_, core()));
+      }
+      pass(kPoll);
+    }
+    converged_after_ = std::max(converged_after_, scheduler_.now() - begin);
+  }
+
+  // Every channel soon shows what its document says, in one message.
+  void show_boards() {
+    if (plan_.options.slack_calls == 0) return;
+    // After a lost disk, a clock years ahead or a word of who was removed a board may be behind,
+    // until its channel changes again.
+    const bool far = plan_.options.faults.contains(FaultKind::kFarClock);
+    BoardsWanted wanted{cluster_.members(), {}};
+    if (!nemesis_.broken().empty()) wanted = {0, channels_after_loss(plan_)};
+    const bool known = wanted.channels ? !wanted.channels->empty() && nemesis_.damaged().empty()
+                                       : nothing_lost() && operators_.forced_out().empty();
+    if (far || !known) return rest();
+    const SlackWebApi& slack = cluster_.api().slack();
+    const Time begin = scheduler_.now();
+    const auto wrong = [&] { return wrong_board(slack, cluster_.store(core().front()), wanted); };
+    for (std::string found = wrong(); good() && !found.empty(); found = wrong()) {
+      if (scheduler_.now() - begin > kBoardsMax) {
+        return fail("liveness", "after healing every channel has its board", found);
+      }
+      pass(kBoardsPoll);
+    }
+  }
+
+  // Until nobody has anything left to tell Slack.
+  void rest() {
+    const Time until = scheduler_.now() + kBoardsMax;
+    for (std::uint64_t seen = 0; good() && writes() != seen && scheduler_.now() < until;) {
+      seen = writes();
+      pass(kBoardsRest);
+    }
+  }
+
+  // What may never happen, whatever Slack does.
+  void check_calls() {
+    cluster_.api().check_manners(plan_.options.length, verdict_);
+    const std::string twice = posted_twice(cluster_.api().slack());
+    if (!twice.empty() && nothing_lost()) fail("safety", "one cause posts one message", twice);
+  }
+
+  [[nodiscard]] std::uint64_t writes() {
+    std::uint64_t sum = 0;
+    for (const NodeIndex node : core()) sum += cluster_.disk(node).writes();
+    return sum;
+  }
+
+  // Nothing is left to say: stores rest, and links carry no more than that they live.
+  void be_quiet() {
+    switch_off();
+    pass(kSettle + cluster_.size() * kProbedEvery);
+    if (!nemesis_.broken().empty() || !nemesis_.damaged().empty()) return;  // Those go on trying.
+    std::uint64_t written = 0;
+    std::uint64_t sent = 0;
+    Time begin{};
+    // Minutes after its start a node walks its store and sweeps the log: once each.
+    std::size_t sweeps = cluster_.size();
+    const auto changed = [&] { return writes() != written && sweeps-- > 0; };
+    // Who left last stands on every board, and Slack takes a few a minute.
+    std::uint64_t calls = 0;
+    const Time boards_until = scheduler_.now() + kBoardsMax;
+    const ApiNetwork& api = cluster_.api();
+    const auto tells = [&] { return api.calls() != calls && scheduler_.now() < boards_until; };
+    do {
+      rest_from_moves();
+      begin = scheduler_.now();
+      written = writes();
+      calls = api.calls();
+      sent = cluster_.network().bytes_sent();
+      pass(kQuiet);
+    } while (good() && (archive_.moved_at() >= begin || tells() || changed()));
+    if (writes() != written) fail("liveness", "equal peers are quiet", "stores still change");
+    const std::uint64_t ends = cluster_.size() * (cluster_.size() - 1);
+    const std::uint64_t seconds =
+        static_cast<std::uint64_t>(kQuiet / 1s) * std::max<std::uint64_t>(ends, 1);
+    const std::uint64_t rate = (cluster_.network().bytes_sent() - sent) / seconds;
+    if (rate > kQuietBytesMax) {
+      fail("liveness", "equal peers are quiet",
+           std::to_string(rate) + " octets a link's end and second");
+    }
+  }
+
+  // Until all have erased what the horizon hid when it last moved. It moves once a minute.
+  void rest_from_moves() {
+    while (good() && scheduler_.now() - archive_.moved_at() < kErased) pass(kPoll);
+  }
+
+  // Everybody in the core knows of everybody in it that it is alive, and tells operators so.
+  void check_beliefs() {
+    const auto wrong = beliefs_.wrong_after(kBelieveMax, core());
+    if (wrong && good()) {
+      fail("liveness", "after healing everybody believes everybody alive", *wrong);
+    }
+    for (const NodeIndex node : core()) liars_.check(cluster_.store(node), beliefs_.said_by(node));
+  }
+
+  // Whoever was removed while it was away hears of it.
+  void check_removed() {
+    const auto unaware = beliefs_.unaware_after(kToldMax, [this](NodeIndex node) {
+      return cluster_.place(node) == Place::kLeft && gatekeeper_.knows_removed(node);
+    });
+    if (unaware && good()) fail("liveness", "who was removed sends people elsewhere", *unaware);
+  }
+
+  void look(NodeIndex node) {
+    if (nemesis_.damaged().contains(node)) return;
+    oracle_.check_store(scheduler_.now(), node, view_of(cluster_.store(node)), cluster_.replicas());
+    vouch(cursors_.lacking(node, looks_.below(cluster_.size())));
+  }
+
+  void vouch(const std::optional<std::string>& lacking) {
+    if (lacking) fail("safety", "a cursor vouches for what is there", *lacking);
+  }
+
+  // Of those that are gone for good: nobody can ask them again.
+  void check_cursors() {
+    for (const NodeIndex holder : core()) {
+      for (const NodeIndex gone : nemesis_.broken()) {
+        if (good()) vouch(cursors_.lacking(holder, gone));
+      }
+    }
+  }
+
+  // Nothing, where a damaged store cannot even be opened.
+  template <class Seen>
+  [[nodiscard]] Seen readable(NodeIndex node, Seen (*read)(node::Store& store)) {
+    try {
+      return read(cluster_.store(node));
+    } catch (const std::runtime_error&) {
+      if (good() && !nemesis_.damaged().contains(node)) throw;
+      return {};
+    }
+  }
+
+  void on_loss(NodeIndex node) {
+    if (nemesis_.put_back() > 0) oracle_.reminted();
+    std::vector<Outline> others = operators_.files_to_import();
+    for (NodeIndex other = 0; other < cluster_.size(); ++other) {
+      if (other != node && nemesis_.keeps(other)) others.push_back(readable(other, outline_of));
+    }
+    oracle_.lost(readable(node, view_of), others);
+  }
+
+  void check_all() {
+    std::optional<StoreView> first;
+    std::optional<std::uint64_t> first_rows;
+    Shown shown;
+    std::vector<StoreView> rest;
+    for (NodeIndex node = 0; node < cluster_.size() && good(); ++node) {
+      check_bytes(node);
+      const bool broken = nemesis_.broken().contains(node);
+      const bool damaged = nemesis_.damaged().contains(node);
+      if (damaged && broken) rest.push_back(readable(node, view_of));  // What it did alone.
+      if (damaged) continue;
+      if (!broken && !cluster_.belongs(node)) continue;
+      const auto rows = rows_hash(cluster_.store(node));
+      if (!broken && first && rows && rows == first_rows) continue;  // What was checked already.
+      StoreView view = view_of(cluster_.store(node));
+      if (!view.damage.empty()) fail("safety", "stores stay sound", view.damage);
+      if (!broken && first) {
+        if (view == *first) continue;
+        return fail("safety", "equal digests mean equal stores",
+                    letter_of(node) + (": " + first_difference(*first, view)));
+      }
+      oracle_.check_store(scheduler_.now(), node, view, cluster_.replicas());
+      if (broken) {
+        rest.push_back(std::move(view));
+      } else {
+        first = std::move(view);
+        first_rows = rows;
+        shown = shown_in(cluster_.store(node));
+      }
+    }
+    if (first && good()) check_kept(*first);
+    if (first && good()) {
+      const StoreView known = archive_.with_forgotten(std::move(*first));
+      oracle_.check_converged(scheduler_.now(), known, shown, rest);
+    }
+  }
+
+  // All that is above the horizon is there, and nothing of what is below it.
+  void check_kept(const StoreView& view) {
+    if (plan_.options.keep == 0us) return;
+    const auto lacks = archive_.lacking(view, horizon_of(cluster_.store(core().front())));
+    if (lacks && nothing_lost()) fail("safety", "nothing young is forgotten", *lacks);
+    for (const NodeIndex node : core()) {
+      const std::size_t hidden = hidden_rows(cluster_.store(node));
+      if (hidden == 0) continue;
+      fail("liveness", "what is forgotten is erased",
+           std::to_string(hidden) + " records are left on " + letter_of(node));
+    }
+  }
+
+  // No disk was lost, and nobody has for ever what others lack.
+  [[nodiscard]] bool nothing_lost() const {
+    if (!nemesis_.broken().empty() || !nemesis_.damaged().empty()) return false;
+    for (NodeIndex node = 0; node < cluster_.size(); ++node) {
+      if (cluster_.incarnation(node) > 0) return false;
+    }
+    return true;
+  }
+
+  void check_bytes(NodeIndex node) {
+    const std::uint64_t most = kBytesFixed + kBytesPerChange * plan_.commands.size();
+    if (cluster_.disk(node).bytes() <= most) return;
+    fail("bounds", "stores grow with what they hold",
+         std::to_string(cluster_.disk(node).bytes()) + " octets on " + letter_of(node));
+  }
+
+  void add_contents() {
+    trace_.draw(nullptr);  // Rows of stores are no steps.
+    for (NodeIndex node = 0; node < cluster_.size(); ++node) {
+      for (const auto& [key, value] : readable(node, rows_of)) {
+        trace_.add(scheduler_.now(), node, key, value);
+      }
+    }
+  }
+
+  Report report() {
+    add_contents();
+    Report report;
+    report.seed = plan_.options.seed;
+    report.failure = verdict_.failure();
+    report.digest = trace_.digest();
+    report.steps = trace_.steps();
+    report.digests = trace_.kept();
+    report.description = trace_.description();
+    report.length = scheduler_.now();
+    report.nodes = cluster_.size();
+    report.commands = plan_.commands.size();
+    report.answered = traffic_.answered();
+    report.unanswered = traffic_.unanswered();
+    report.acknowledged = oracle_.acknowledged();
+    report.faults = nemesis_.injected();
+    report.events = scheduler_.ran();
+    report.batches = cluster_.batches();
+    report.bytes_sent = cluster_.network().bytes_sent();
+    report.queue_max = cluster_.queue_max();
+    report.converged_after = converged_after_;
+    report.coverage = coverage_;
+    if (report.failure) report.notices.assign(cluster_.notices().begin(), cluster_.notices().end());
+    return report;
+  }
+
+  const Plan& plan_;
+  Scheduler scheduler_;
+  Trace trace_;
+  Coverage coverage_;
+  Verdict verdict_;
+  Archive archive_;
+  Cluster cluster_;
+  Oracle oracle_;
+  Traffic traffic_;
+  Nemesis nemesis_;
+  Gatekeeper gatekeeper_;
+  Operators operators_;
+  CursorWatch cursors_;
+  Beliefs beliefs_;
+  Liars liars_;
+  Dice looks_;
+  std::optional<DiagramWatch> watch_;
+  Duration converged_after_{};
+};
+
+}  // namespace
+
+Report run(const Plan& plan, const RunSettings& settings) {
+  forget_shared_secrets();
+  forget_checked_signatures();
+  return Runner(plan, settings).run();
+}
+
+}  // namespace simulation

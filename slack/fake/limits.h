@@ -1,0 +1,33 @@
+// SlackLimits: how many calls of each Web API method the pretend Slack takes.
+//
+// Shape    a minute's worth may come at once, then they are spread out; a channel takes a message a
+//          second, and a few at once. Counted for each method, and here for one app in one
+//          workspace.
+// Source   docs.slack.dev/apis/web-api/rate-limits; the tiers that slackapi/java-slack-sdk lists.
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "crdt/base/instant.h"
+
+namespace simulation {
+
+class SlackLimits {
+ public:
+  static constexpr int kMessagesAtOnce = 5;  // "Short bursts" in a channel; Slack says no number.
+
+  // Zero: the call is taken, and counted. Else for how long none will be.
+  [[nodiscard]] std::chrono::seconds take(crdt::WallTime now, std::string_view method,
+                                          std::string_view channel);
+
+  // Calls a minute.
+  [[nodiscard]] static int per_minute(std::string_view method);
+
+ private:
+  std::map<std::string, crdt::WallTime, std::less<>> spent_until_;
+};
+
+}  // namespace simulation

@@ -1,0 +1,78 @@
+#include "slack/outbound/rate_budget.h"
+
+#include <algorithm>
+
+#include "crdt/base/check.h"
+#include "crdt/base/planted.h"
+#include "slack/outbound/web_api.h"
+
+namespace slack {
+namespace {
+
+using crdt::Instant;
+
+// Calls a minute: nine tenths of what Slack grants at the least. The rest is for the bursts of
+// whoever takes over, time and again where links flap.
+int per_minute(std::string_view method) {
+  if (method == kAddPin) return 18;
+  if (method == kPostMessage || method == kPostEphemeral) return 90;
+  return 45;
+}
+
+// Nobody waits for a pin. Whoever takes over from another caller would see each of a burst refused.
+int burst_of(std::string_view method) { return method == kAddPin ? 1 : RateBudget::kBurst; }
+
+std::string name_of(std::string_view installation, std::string_view method) {
+  return std::string(installation).append(" ").append(method);
+}
+
+Instant at(const std::map<std::string, Instant, std::less<>>& times, const std::string& name) {
+  const auto found = times.find(name);
+  return found == times.end() ? Instant::min() : found->second;
+}
+
+}  // namespace
+
+void RateBudget::share(std::size_t seen, std::size_t peers) {
+  CHECK(seen >= 1 && seen <= peers);
+  seen_ = seen;
+  peers_ = peers;
+}
+
+std::chrono::microseconds RateBudget::interval(std::string_view method) const {
+  const auto whole = std::chrono::microseconds(std::chrono::minutes(1)) / per_minute(method);
+  return whole * static_cast<std::int64_t>(peers_) / static_cast<std::int64_t>(seen_);
+}
+
+Instant RateBudget::next(Instant now, const std::string& installation, std::string_view method,
+                         const std::string& channel) const {
+  Instant free = std::max(now, at(held_, name_of(installation, "")));
+  free = std::max(free, at(held_, name_of(installation, method)));
+  if (!channel.empty()) free = std::max(free, at(held_, installation + '/' + channel));
+  const auto spent = spent_.find(name_of(installation, method));
+  if (spent == spent_.end()) return free;
+  return std::max(free, spent->second - interval(method) * (burst_of(method) - 1));
+}
+
+void RateBudget::spend(Instant now, const std::string& installation, std::string_view method,
+                       const std::string& channel) {
+  forget(now);
+  Instant& clock = spent_.try_emplace(name_of(installation, method), now).first->second;
+  if (!crdt::planted(crdt::Bug::kBudgetPilesUp)) clock = std::max(clock, now);
+  clock += interval(method);
+  if (!channel.empty()) held_[installation + '/' + channel] = now + kChannelPause;
+}
+
+void RateBudget::hold(const std::string& installation, std::string_view method, Instant until) {
+  Instant& held = held_.try_emplace(name_of(installation, method), until).first->second;
+  held = std::max(held, until);
+}
+
+void RateBudget::forget(Instant now) {
+  if (held_.size() + spent_.size() < kHeldMax) return;
+  const auto is_over = [now](const auto& entry) { return entry.second <= now; };
+  std::erase_if(held_, is_over);
+  std::erase_if(spent_, is_over);
+}
+
+}  // namespace slack

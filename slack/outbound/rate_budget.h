@@ -1,0 +1,55 @@
+// RateBudget: when a method of Slack's Web API may be called next.
+//
+// Slack limits each method for each workspace, and messages to one a second and channel. One peer
+// of the cluster calls for a workspace (gossip/swim/duty.h); during a split, one on each side: a side
+// that sees k of n peers uses k/n of the budget, so that both together keep to it.
+//
+// Shape    a virtual clock for each (installation, method), as the leaky bucket of ATM's GCRA:
+//          kBurst calls at once, of pins one, then one for each interval.
+// Size     what is free again is forgotten; kHeldMax names at most are kept beyond that.
+// Source   docs.slack.dev/apis/web-api/rate-limits; the tiers of slack/outbound/web_api.h's methods.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <map>
+#include <string>
+#include <string_view>
+
+#include "crdt/base/instant.h"
+
+namespace slack {
+
+class RateBudget {
+ public:
+  static constexpr int kBurst = 5;
+  static constexpr std::chrono::seconds kChannelPause{1};
+  static constexpr std::size_t kHeldMax = 4'096;
+
+  // REQUIRES 1 <= seen <= peers.
+  void share(std::size_t seen, std::size_t peers);
+
+  // The moment from which the call may be made; `now` where that has come. An empty `channel`: it
+  // is no message to all of one.
+  [[nodiscard]] crdt::Instant next(crdt::Instant now, const std::string& installation,
+                                   std::string_view method, const std::string& channel) const;
+  void spend(crdt::Instant now, const std::string& installation, std::string_view method,
+             const std::string& channel);
+
+  // Slack said when it wants to hear of the method again, or of anything: an empty `method`.
+  void hold(const std::string& installation, std::string_view method, crdt::Instant until);
+
+ private:
+  // "T1 chat.update", "T1 " for all methods, "T1/C1" for a channel: from when on it is free.
+  using Times = std::map<std::string, crdt::Instant, std::less<>>;
+
+  [[nodiscard]] std::chrono::microseconds interval(std::string_view method) const;
+  void forget(crdt::Instant now);
+
+  Times held_;   // Until then not at all.
+  Times spent_;  // The virtual clocks: kBurst intervals ahead of now at most.
+  std::size_t seen_ = 1;
+  std::size_t peers_ = 1;
+};
+
+}  // namespace slack

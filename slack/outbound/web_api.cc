@@ -1,0 +1,170 @@
+#include "slack/outbound/web_api.h"
+
+#include <algorithm>
+#include <chrono>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "slack/text/ascii.h"
+#include "slack/text/json_reader.h"
+#include "slack/text/json_writer.h"
+
+namespace slack {
+namespace {
+
+constexpr std::string_view kEffectType = "muster_effect";  // Of our metadata.
+constexpr std::size_t kPageMessages = 200;  // What Slack recommends; it may send fewer.
+constexpr std::size_t kTsCharsMax = 32;     // 17 for the next 250 years.
+
+void write_text(JsonWriter& json, const MessageText& text) {
+  json.field("text", text.fallback);
+  json.key("blocks").raw(text.blocks);
+}
+
+std::string about_message(std::string_view name_of_ts, std::string_view channel,
+                          std::string_view ts) {
+  std::string out;
+  JsonWriter(out).begin_object().field("channel", channel).field(name_of_ts, ts).end_object();
+  return out;
+}
+
+// "1503435956.000247"
+std::string ts_of(crdt::WallTime time) {
+  const auto micros = std::max<std::int64_t>(time.time_since_epoch().count(), 0);
+  constexpr std::int64_t kMicros = 1'000'000;
+  return std::to_string(micros / kMicros) + '.' +
+         std::to_string(kMicros + micros % kMicros).substr(1);
+}
+
+ApiVerdict verdict_of(const std::string& error) {
+  using Names = std::set<std::string_view>;
+  static const Names kNoMessage = {"message_not_found", "cant_update_message",
+                                   "cant_delete_message", "edit_window_closed"};
+  static const Names kNoChannel = {"channel_not_found",
+                                   "not_in_channel",
+                                   "is_archived",
+                                   "restricted_action",
+                                   "restricted_action_read_only_channel",
+                                   "method_not_supported_for_channel_type"};
+  static const Names kNoAccess = {"not_authed",    "invalid_auth",           "account_inactive",
+                                  "token_revoked", "token_expired",          "missing_scope",
+                                  "no_permission", "team_access_not_granted"};
+  static const Names kUnknown = {"internal_error", "fatal_error", "service_unavailable",
+                                 "request_timeout"};
+  if (error == "ratelimited" || error == "rate_limited") return ApiVerdict::kRateLimited;
+  if (error == "already_pinned") return ApiVerdict::kDone;
+  if (kNoMessage.contains(error)) return ApiVerdict::kNoMessage;
+  if (kNoChannel.contains(error)) return ApiVerdict::kNoChannel;
+  if (kNoAccess.contains(error)) return ApiVerdict::kNoAccess;
+  return kUnknown.contains(error) ? ApiVerdict::kUnknown : ApiVerdict::kRefused;
+}
+
+}  // namespace
+
+std::string post_arguments(std::string_view channel, const MessageText& text,
+                           std::string_view effect) {
+  std::string out;
+  JsonWriter json(out);
+  json.begin_object().field("channel", channel);
+  write_text(json, text);
+  json.key("metadata").begin_object().field("event_type", kEffectType).key("event_payload");
+  json.begin_object().field("id", effect).end_object().end_object();
+  // What people wrote is no reason to fetch pages.
+  json.key("unfurl_links").boolean(false).key("unfurl_media").boolean(false).end_object();
+  return out;
+}
+
+std::string ephemeral_arguments(std::string_view channel, std::string_view user,
+                                std::string_view reply) {
+  const auto said = parse_json(reply);
+  const auto* blocks = said ? member(*said, "blocks") : nullptr;
+  std::string out;
+  JsonWriter json(out);
+  json.begin_object().field("channel", channel).field("user", user);
+  write_text(json, {said ? string_at(*said, "text") : std::string(),
+                    blocks == nullptr ? "[]" : blocks->dump()});
+  json.end_object();
+  return out;
+}
+
+std::string update_arguments(std::string_view channel, std::string_view ts,
+                             const MessageText& text) {
+  std::string out;
+  JsonWriter json(out);
+  json.begin_object().field("channel", channel).field("ts", ts);
+  write_text(json, text);
+  json.end_object();
+  return out;
+}
+
+std::string delete_arguments(std::string_view channel, std::string_view ts) {
+  return about_message("ts", channel, ts);
+}
+
+std::string pin_arguments(std::string_view channel, std::string_view ts) {
+  return about_message("timestamp", channel, ts);
+}
+
+std::string history_arguments(std::string_view channel, crdt::WallTime oldest,
+                              std::string_view cursor) {
+  std::string out;
+  JsonWriter json(out);
+  json.begin_object().field("channel", channel);
+  json.field("oldest", ts_of(oldest));
+  json.key("inclusive").boolean(true).key("include_all_metadata").boolean(true);
+  json.key("limit").number(kPageMessages);
+  if (!cursor.empty()) json.field("cursor", cursor);
+  json.end_object();
+  return out;
+}
+
+ApiOutcome read_answer(int status, std::string_view body) {
+  constexpr int kTooMany = 429;
+  if (status == kTooMany) return {ApiVerdict::kRateLimited, "ratelimited", {}};
+  const auto answer = parse_json(body);
+  if (status != 200 || !answer || !answer->is_object()) {
+    return {ApiVerdict::kUnknown, status == 0 ? "no answer" : "HTTP " + std::to_string(status), {}};
+  }
+  if (true_at(*answer, "ok")) return {ApiVerdict::kDone, {}, std::string(body)};
+  std::string error = string_at(*answer, "error");
+  const ApiVerdict verdict = verdict_of(error);
+  if (verdict == ApiVerdict::kDone) return {verdict, {}, std::string(body)};
+  return {verdict, error.empty() ? "an error without a name" : std::move(error), {}};
+}
+
+std::string posted_ts(std::string_view body) {
+  const auto answer = parse_json(body);
+  std::string ts = answer ? string_at(*answer, "ts") : std::string();
+  return is_ts(ts) ? ts : std::string();
+}
+
+bool is_ts(std::string_view ts) {
+  const std::size_t dot = ts.find('.');
+  return ts.size() <= kTsCharsMax && dot != std::string_view::npos && dot > 0 &&
+         dot + 1 < ts.size() &&
+         std::all_of(ts.begin(), ts.end(), [](char c) { return is_digit(c) || c == '.'; }) &&
+         ts.find('.', dot + 1) == std::string_view::npos;
+}
+
+HistoryPage read_history(std::string_view body) {
+  HistoryPage page;
+  const auto answer = parse_json(body);
+  if (!answer) return page;
+  if (const auto* more = member(*answer, "response_metadata")) {
+    page.next = string_at(*more, "next_cursor");
+  }
+  const auto* messages = member(*answer, "messages");
+  if (messages == nullptr || !messages->is_array()) return page;
+  for (const auto& message : *messages) {
+    const auto* metadata = member(message, "metadata");
+    if (metadata == nullptr || string_at(*metadata, "event_type") != kEffectType) continue;
+    const auto* payload = member(*metadata, "event_payload");
+    std::string ts = string_at(message, "ts");
+    if (payload != nullptr && is_ts(ts)) {
+      page.effects.push_back({string_at(*payload, "id"), std::move(ts)});
+    }
+  }
+  return page;
+}
+
+}  // namespace slack

@@ -1,0 +1,84 @@
+// Web API: what Muster says to Slack unasked, as JSON, and what follows from Slack's answers.
+//
+// Shape    one function for the arguments of each method; read_answer() for all of their answers.
+//          A message that is posted once carries the id of its cause in Slack's `metadata`, so that
+//          it can be found where no answer came.
+// Laws     kUnknown alone leaves open whether Slack did it: after every other verdict it is known.
+// Source   docs.slack.dev/reference/methods; rate limits: slack/outbound/rate_budget.h.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/base/instant.h"
+
+namespace slack {
+
+inline constexpr std::string_view kPostMessage = "chat.postMessage";
+inline constexpr std::string_view kPostEphemeral = "chat.postEphemeral";
+inline constexpr std::string_view kUpdateMessage = "chat.update";
+inline constexpr std::string_view kDeleteMessage = "chat.delete";
+inline constexpr std::string_view kAddPin = "pins.add";
+inline constexpr std::string_view kReadHistory = "conversations.history";
+
+// What a message says: a fallback in mrkdwn, and its blocks as a JSON array.
+struct MessageText {
+  std::string fallback;
+  std::string blocks;
+
+  bool operator==(const MessageText&) const = default;
+};
+
+// `effect` names why it is posted; found_in() finds it again.
+[[nodiscard]] std::string post_arguments(std::string_view channel, const MessageText& text,
+                                         std::string_view effect);
+// `reply`: JSON as it answers a slash command.
+[[nodiscard]] std::string ephemeral_arguments(std::string_view channel, std::string_view user,
+                                              std::string_view reply);
+[[nodiscard]] std::string update_arguments(std::string_view channel, std::string_view ts,
+                                           const MessageText& text);
+[[nodiscard]] std::string delete_arguments(std::string_view channel, std::string_view ts);
+[[nodiscard]] std::string pin_arguments(std::string_view channel, std::string_view ts);
+
+// The messages since then, newest first, a page at a time: `cursor` is empty for the first.
+[[nodiscard]] std::string history_arguments(std::string_view channel, crdt::WallTime oldest,
+                                            std::string_view cursor);
+
+enum class ApiVerdict {
+  kDone,         // Or it was so before: pinned already.
+  kUnknown,      // No answer, or one of a server that failed: Slack may have done it.
+  kRateLimited,  // Not done; later it will be.
+  kNoMessage,    // There is no such message, or none that this app may change.
+  kNoChannel,    // The app is not in the channel, or nobody may write there any more.
+  kNoAccess,     // The token is worth nothing, or lacks a scope: true of the whole installation.
+  kRefused,      // Anything else: the same arguments would be refused again.
+};
+
+struct ApiOutcome {
+  ApiVerdict verdict = ApiVerdict::kUnknown;
+  std::string error;  // Slack's word: "not_in_channel"; empty where it is done.
+  std::string body;   // As it came, where it is done.
+};
+
+// `status` is HTTP's; 0 where no answer came.
+[[nodiscard]] ApiOutcome read_answer(int status, std::string_view body);
+
+// The "ts" of the message that was posted; empty where that is none.
+[[nodiscard]] std::string posted_ts(std::string_view body);
+
+// Whether `ts` is a message's name, "1503435956.000247": such compare as they were posted.
+[[nodiscard]] bool is_ts(std::string_view ts);
+
+struct HistoryPage {
+  struct Effect {
+    std::string id;
+    std::string ts;
+  };
+  std::vector<Effect> effects;  // Of messages that say why they were posted.
+  std::string next;             // The cursor of the next page; empty at the end.
+};
+
+[[nodiscard]] HistoryPage read_history(std::string_view body);
+
+}  // namespace slack

@@ -1,0 +1,126 @@
+// What operators are told of a member that lies, and how little it gains by going on.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/support/gossip/hostile_peer.h"
+
+namespace {
+
+using gossip::Compare;
+using test::HostilePeer;
+using test::LonePeer;
+using testing::Contains;
+using testing::HasSubstr;
+using namespace std::chrono_literals;
+
+class PeerBlame : public testing::Test {
+ protected:
+  LonePeer victim{{test::hostile_config(1, "mallory"), test::hostile_config(2, "trent")}};
+  HostilePeer mallory{victim, 1};
+
+  void expect_named(const std::string& words) {
+    EXPECT_THAT(victim.peer().last_refusals(), Contains(HasSubstr(words)));
+  }
+
+  // Until it has read its store once.
+  void grow_old() {
+    victim.write("k", "p", "v");
+    victim.pass(6min);
+  }
+
+  void offer_a_document() {
+    mallory.begin();
+    mallory.say(gossip::Offer{mallory.hear_a<gossip::Resume>()->scan, 0, 9, true, {}, {{"k", 1}}});
+  }
+
+  // Whether that ends the run.
+  bool claims_a_change_of(crdt::ReplicaId run, std::uint8_t who) {
+    HostilePeer witness(victim, who);
+    witness.begin();
+    witness.say(gossip::Push{1, false, test::forged_change(run, 1, "never written")});
+    bool ends = false;
+    victim.batch([&](gossip::Peer&, crdt::Repository& held) { ends = held.wants_new_run(); });
+    return ends;
+  }
+
+  std::optional<Compare::Step> answer_to_other_sums(HostilePeer& peer) {
+    peer.say(
+        Compare{Compare::Step::kSums, 1, std::vector<std::uint64_t>(crdt::Repository::kParts)});
+    victim.pass(1ms);
+    const auto answer = peer.hear_a<Compare>();
+    return answer ? std::optional(answer->step) : std::nullopt;
+  }
+};
+
+TEST_F(PeerBlame, AnIdThatWasNotAnnouncedIsNamed) {
+  mallory.begin();
+  mallory.say(gossip::Push{1, true, test::forged_change({123}, 1)});
+  expect_named("mallory broke a rule: it sent a first-hand change under a replica id");
+}
+
+TEST_F(PeerBlame, AnIncarnationThatJumpsIsCountedAndNamed) {
+  mallory.begin();
+  for (const std::uint64_t claimed : {~0ULL, 5ULL, 1ULL << 40}) {
+    mallory.say(gossip::Swim{gossip::SwimKind::kNews, 0, {}, claimed});
+  }
+  EXPECT_EQ(victim.status().incarnation, 5U);
+  EXPECT_EQ(victim.status().lies, 2U);
+  expect_named("mallory broke a rule: it names an incarnation");
+}
+
+TEST_F(PeerBlame, ALieThatIsRepeatedHidesNoOther) {
+  HostilePeer trent(victim, 2);
+  trent.begin({667});
+  trent.say(gossip::Push{1, true, test::forged_change({123}, 1)});
+  mallory.begin();
+  for (int i = 0; i < 100; ++i) mallory.say(gossip::Swim{gossip::SwimKind::kNews, 0, {}, ~0ULL});
+  expect_named("trent broke a rule");
+  EXPECT_LE(victim.peer().last_refusals().size(), 16U);
+}
+
+TEST_F(PeerBlame, RecordsThatNobodyWantedKeepNoOfferOpen) {
+  offer_a_document();
+  for (int second = 0; second < 40 && !mallory.dropped(); ++second) {
+    mallory.say(gossip::Records{{{"t1", "unwanted"}}});
+    victim.pass(1s);
+  }
+  EXPECT_TRUE(mallory.dropped());
+  expect_named("mallory did not send what it had offered");
+}
+
+TEST_F(PeerBlame, WhoEndedARunIsNamedAndCannotEndTheNextAsSoonAsOthersCan) {
+  grow_old();
+  ASSERT_TRUE(claims_a_change_of(LonePeer::kRun, 1));
+  victim.begin_run({78});
+  expect_named("mallory knew of changes by this peer that were not here");
+  grow_old();
+  const auto before = victim.data();
+  EXPECT_FALSE(claims_a_change_of({78}, 1));
+  EXPECT_EQ(victim.status().lies, 1U);
+  EXPECT_EQ(victim.data(), before);
+  EXPECT_TRUE(claims_a_change_of({78}, 2));
+}
+
+// Giving up costs a peer all its cursors and links.
+TEST_F(PeerBlame, NobodyGivesUpOnASketchThatWasNeverSent) {
+  grow_old();
+  mallory.begin();
+  ASSERT_EQ(answer_to_other_sums(mallory), Compare::Step::kMask);
+  mallory.say(Compare{Compare::Step::kAll, 1});
+  expect_named("mallory broke a rule: it gives up");
+  victim.batch([](gossip::Peer&, crdt::Repository& held) { EXPECT_FALSE(held.wants_new_run()); });
+}
+
+TEST_F(PeerBlame, OnePeerCannotHaveTheStoreReadOverAndOverWhileOthersWait) {
+  grow_old();
+  mallory.begin();
+  ASSERT_EQ(answer_to_other_sums(mallory), Compare::Step::kMask);
+  HostilePeer again(victim, 1);
+  again.begin();
+  EXPECT_EQ(answer_to_other_sums(again), std::nullopt);
+  HostilePeer trent(victim, 2);
+  trent.begin({667});
+  EXPECT_EQ(answer_to_other_sums(trent), Compare::Step::kMask);
+}
+
+}  // namespace

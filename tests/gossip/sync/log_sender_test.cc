@@ -1,0 +1,246 @@
+#include "gossip/sync/log_sender.h"
+
+#include <gtest/gtest.h>
+
+#include "crdt/document/edit.h"
+#include "node/engine/memory_store.h"
+
+namespace {
+
+using crdt::ReplicaId;
+using gossip::LogSender;
+using gossip::Offer;
+
+constexpr ReplicaId kSender{1};
+constexpr ReplicaId kReceiver{2};
+constexpr ReplicaId kOther{3};
+constexpr std::size_t kRowsMax = 512;
+
+class LogSenderTest : public testing::Test {
+ protected:
+  LogSenderTest() {
+    repository.use(store.begin());
+    EXPECT_TRUE(repository.open());
+    repository.begin_run(kSender);
+  }
+
+  // A write by `writer` whose row says that it came from `source`.
+  void write(const std::string& key, const std::string& path, ReplicaId writer,
+             crdt::Cursor source = {}) {
+    const auto document = repository.document(key);
+    crdt::Edit edit(**document, writer, {{0, ++requests}, "U1"}, {1});
+    edit.write(path, "v");
+    const auto outcome = repository.apply({{{key, edit.finish()}}, {}}, source);
+    ASSERT_TRUE(outcome && outcome->applied == crdt::Applied::kApplied);
+  }
+
+  node::MemoryStore store;
+  crdt::Repository repository;
+  LogSender sender{kRowsMax};
+  std::uint64_t requests = 0;
+};
+
+// Found by the random schedules of peer_test: the document's last row came from the receiver and is
+// left out, so the row before it was taken for stale and the sender's own change was never offered.
+TEST_F(LogSenderTest, OffersItsOwnChangeThoughTheReceiverTouchedTheDocumentLater) {
+  write("k", "p", kSender);
+  write("k", "q", kReceiver, {kReceiver, 7});
+  sender.resume(1, 0, 1);
+  const auto offer = sender.next_offer(repository, kReceiver);
+  ASSERT_TRUE(offer);
+  ASSERT_EQ(offer->documents.size(), 1u);
+  EXPECT_EQ(offer->documents.front().key, "k");
+  EXPECT_TRUE(offer->tail);
+}
+
+TEST_F(LogSenderTest, OffersItsOwnChangeThoughAThirdPeerTouchedTheDocumentLater) {
+  write("k", "p", kSender);
+  write("k", "q", kOther, {kOther, 7});
+  sender.resume(1, 0, 1);
+  const auto offer = sender.next_offer(repository, kReceiver);
+  ASSERT_TRUE(offer);
+  EXPECT_EQ(offer->documents.size(), 1u);
+  EXPECT_EQ(offer->sources, (std::vector<crdt::Cursor>{{kOther, 7}}));
+}
+
+TEST_F(LogSenderTest, WhatASurveyHasNamedIsNotOfferedAgainAndIsToldOnceThePeerHasIt) {
+  write("k", "p", kSender);
+  write("l", "p", kSender);
+  sender.await_survey();
+  EXPECT_FALSE(sender.behind(repository.head()) || sender.scanning());
+  sender.resume(3, 0, 8);
+  sender.surveyed(1);
+  const auto offer = sender.next_offer(repository, kReceiver);
+  ASSERT_TRUE(offer);
+  EXPECT_EQ(offer->from, 1u);
+  ASSERT_EQ(offer->documents.size(), 1u);
+  EXPECT_EQ(offer->documents.front().key, "l");
+  EXPECT_EQ(sender.told(), 0u);
+  EXPECT_TRUE(sender.resolved({3, 1}));
+  EXPECT_EQ(sender.told(), 1u);
+  EXPECT_FALSE(sender.live());
+}
+
+// A new peer would otherwise name all that filled it to whoever did.
+TEST_F(LogSenderTest, WhatTheReceiverWasKnownToHoldIsNamedToOthersOnly) {
+  write("k", "p", kOther, {kReceiver, 0});
+  sender.resume(1, 0, 1);
+  const auto offer = sender.next_offer(repository, kReceiver);
+  ASSERT_TRUE(offer);
+  EXPECT_TRUE(offer->documents.empty());
+  EXPECT_TRUE(offer->tail);
+  LogSender other(kRowsMax);
+  other.resume(1, 0, 1);
+  EXPECT_EQ(other.next_offer(repository, kOther)->documents.size(), 1u);
+}
+
+TEST_F(LogSenderTest, AChangeBeforeWhatTheReceiverHeldIsNotNamedButOneAfterItIs) {
+  write("k", "p", kSender);
+  write("k", "q", kOther, {kReceiver, 0});  // It held all of k: the first write, too.
+  write("other", "p", kSender);
+  sender.resume(1, 0, 1);
+  const auto offer = sender.next_offer(repository, kReceiver);
+  ASSERT_TRUE(offer);
+  ASSERT_EQ(offer->documents.size(), 1u);
+  EXPECT_EQ(offer->documents.front().key, "other");
+}
+
+TEST_F(LogSenderTest, RowsThatTheReceiverHoldsNeedNoNaming) {
+  for (int i = 0; i < 3; ++i) write("k" + std::to_string(i), "p", kSender);
+  sender.resume(1, 0, 1, 2);
+  const auto offer = sender.next_offer(repository, kReceiver);
+  ASSERT_TRUE(offer);
+  EXPECT_EQ(offer->from, 0u);
+  EXPECT_EQ(offer->to, 3u);
+  EXPECT_TRUE(offer->tail);
+  ASSERT_EQ(offer->documents.size(), 1u);
+  EXPECT_EQ(offer->documents.front().key, "k2");
+}
+
+TEST_F(LogSenderTest, OffersADocumentOnceHoweverOftenItChanged) {
+  for (int i = 0; i < 5; ++i) write("k", "p" + std::to_string(i), kSender);
+  sender.resume(1, 0, 1);
+  const auto offer = sender.next_offer(repository, kReceiver);
+  ASSERT_TRUE(offer);
+  EXPECT_EQ(offer->documents.size(), 1u);
+  EXPECT_EQ(offer->to, 5u);
+}
+
+TEST_F(LogSenderTest, SpellsOutWhatCameFromAThirdPeerWhenAsked) {
+  write("k", "p", kOther, {kOther, 7});
+  sender.resume(1, 0, 1);
+  ASSERT_TRUE(sender.next_offer(repository, kReceiver)->documents.empty());
+  const auto spelt = sender.expand(repository, kReceiver, {1});
+  ASSERT_TRUE(spelt && *spelt);
+  EXPECT_EQ((*spelt)->documents.size(), 1u);
+  EXPECT_TRUE((*spelt)->sources.empty());
+}
+
+TEST_F(LogSenderTest, GoesLiveOnlyWhenTheTailIsResolved) {
+  for (std::size_t i = 0; i <= kRowsMax; ++i) write("k", "p", kSender);
+  sender.resume(1, 0, 1);
+  Offer offer = *sender.next_offer(repository, kReceiver);
+  EXPECT_FALSE(offer.tail);
+  EXPECT_TRUE(sender.resolved({1, offer.to}));
+  EXPECT_FALSE(sender.may_push());
+  offer = *sender.next_offer(repository, kReceiver);
+  EXPECT_TRUE(offer.tail);
+  EXPECT_FALSE(sender.resolved({9, offer.to})) << "an older scan";
+  EXPECT_TRUE(sender.resolved({1, offer.to}));
+  EXPECT_TRUE(sender.may_push());
+}
+
+// A peer far away, long cut off, was told of one offer a round trip: at three rows each, simulated
+// seed 5 needed 84 s for what takes a second now.
+TEST_F(LogSenderTest, AScanDoesNotWaitForEachOfferToBeResolved) {
+  for (std::size_t i = 0; i < 3 * kRowsMax; ++i) write("k", "p", kSender);
+  sender.resume(1, 0, 2);
+  const Offer first = *sender.next_offer(repository, kReceiver);
+  ASSERT_TRUE(sender.scanning());
+  const Offer second = *sender.next_offer(repository, kReceiver);
+  EXPECT_EQ(second.from, first.to);
+  EXPECT_FALSE(sender.scanning()) << "the peer settles two at a time";
+  EXPECT_FALSE(sender.resolved({1, second.to})) << "in order";
+  EXPECT_TRUE(sender.resolved({1, first.to}));
+  const Offer third = *sender.next_offer(repository, kReceiver);
+  EXPECT_TRUE(third.tail);
+  EXPECT_TRUE(sender.resolved({1, second.to}));
+  EXPECT_FALSE(sender.scanning()) << "behind the tail there is nothing to offer yet";
+  EXPECT_FALSE(sender.may_push());
+  EXPECT_TRUE(sender.resolved({1, third.to}));
+  EXPECT_TRUE(sender.may_push());
+}
+
+TEST_F(LogSenderTest, AScanGoesBackToTheOfferThatIsToBeSpeltOut) {
+  for (std::size_t i = 0; i < 3 * kRowsMax; ++i) write("k", "p", kOther, {kOther, i + 1});
+  sender.resume(1, 0, 3);
+  ASSERT_TRUE(sender.next_offer(repository, kReceiver));
+  const Offer lacked = *sender.next_offer(repository, kReceiver);
+  ASSERT_TRUE(sender.next_offer(repository, kReceiver)->documents.empty());
+  const auto spelt = sender.expand(repository, kReceiver, {1, lacked.from});
+  ASSERT_TRUE(spelt && *spelt);
+  EXPECT_EQ((*spelt)->from, lacked.from);
+  EXPECT_EQ((*spelt)->documents.size(), 1u);
+  const Offer next = *sender.next_offer(repository, kReceiver);
+  EXPECT_EQ(next.from, (*spelt)->to);
+  EXPECT_TRUE(next.sources.empty()) << "whoever lacks one row of a source lacks more";
+}
+
+TEST_F(LogSenderTest, APushOverAGapIsToldOnlyOnceTheGapIsResolved) {
+  sender.resume(1, 0, 1);
+  ASSERT_TRUE(sender.next_offer(repository, kReceiver));
+  ASSERT_TRUE(sender.resolved({1, 0}));
+  write("k", "p", kOther, {kOther, 1});
+  write("k", "q", kSender);
+  sender.pushed(2);
+  EXPECT_EQ(sender.told(), 0u);
+  const Offer offer = *sender.next_offer(repository, kReceiver);
+  EXPECT_TRUE(sender.resolved({1, offer.to}));
+  EXPECT_EQ(sender.told(), 2u);
+}
+
+// Where peers link with some of many, what one brought or was pushed is no news to it.
+TEST_F(LogSenderTest, NamesToANeighbourOnlyWhatItIsNotKnownToHold) {
+  sender.resume(1, 0, 1);
+  ASSERT_TRUE(sender.next_offer(repository, kReceiver));
+  ASSERT_TRUE(sender.resolved({1, 0}));
+  write("brought", "p", kOther);
+  sender.brought(1);
+  write("pushed", "p", kSender);
+  sender.pushed(2);
+  sender.acknowledged({{2}});
+  write("on its way", "p", kSender);
+  sender.pushed(3);
+  write("third", "p", kOther, {kOther, 7});
+  const auto offer = sender.next_offer(repository, kReceiver, LogSender::Naming::kUnheard);
+  ASSERT_TRUE(offer);
+  EXPECT_EQ(offer->to, 4u);
+  EXPECT_TRUE(offer->sources.empty());
+  ASSERT_EQ(offer->documents.size(), 2u);
+  EXPECT_EQ(offer->documents[0].key, "on its way");
+  EXPECT_EQ(offer->documents[1].key, "third");
+}
+
+TEST_F(LogSenderTest, NamesADocumentWhoseOlderChangeTheNeighbourMayLack) {
+  sender.resume(1, 0, 1);
+  ASSERT_TRUE(sender.next_offer(repository, kReceiver));
+  ASSERT_TRUE(sender.resolved({1, 0}));
+  write("k", "p", kOther);
+  write("k", "q", kReceiver);
+  sender.brought(2);
+  const auto offer = sender.next_offer(repository, kReceiver, LogSender::Naming::kUnheard);
+  ASSERT_TRUE(offer);
+  EXPECT_EQ(offer->documents.size(), 1u);
+}
+
+TEST_F(LogSenderTest, StopsPushingToAPeerThatAcknowledgesNothing) {
+  sender.resume(1, 0, 1);
+  ASSERT_TRUE(sender.next_offer(repository, kReceiver));
+  ASSERT_TRUE(sender.resolved({1, 0}));
+  for (std::uint64_t seq = 1; seq <= LogSender::kUnackedMax; ++seq) sender.pushed(seq);
+  EXPECT_FALSE(sender.may_push());
+  sender.acknowledged({{1}});
+  EXPECT_TRUE(sender.may_push());
+}
+
+}  // namespace

@@ -1,0 +1,46 @@
+// Workspace: a cluster whose nodes take on duties, and the Slack that they call.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "gossip/peer/peer.h"
+#include "tests/support/little_slack.h"
+#include "tests/support/replica_cluster.h"
+
+namespace tests {
+
+struct Workspace {
+  explicit Workspace(std::size_t nodes, std::uint64_t seed = 1) : cluster(nodes, seed, options()) {
+    cluster.settle();
+    cluster.pass(gossip::Peer::kReadyAfter + std::chrono::seconds(5));
+  }
+
+  ReplicaCluster::Options options() {
+    ReplicaCluster::Options options;
+    options.slack = [this](std::size_t node,
+                           const node::ApiCall& call) -> std::optional<node::ApiAnswer> {
+      last_caller = node;
+      slack.now = cluster.now().wall - slack_behind;
+      interrupted = slack.called().size() >= answered_max;
+      if (!interrupted) return slack.answer(call);
+      if (arrives) static_cast<void>(slack.answer(call));
+      return {};
+    };
+    return options;
+  }
+
+  std::vector<LittleMessage>& board() { return slack.in("C1"); }
+
+  LittleSlack slack;
+  std::chrono::seconds slack_behind{0};  // What stamps requests may be ahead of what posts.
+  std::size_t last_caller = 0;
+  std::size_t answered_max = 1'000;  // Later calls are never answered,
+  bool arrives = false;              // and arrive, or do not.
+  bool interrupted = false;          // There was such a call.
+  ReplicaCluster cluster;
+};
+
+}  // namespace tests

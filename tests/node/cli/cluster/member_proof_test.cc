@@ -1,0 +1,57 @@
+#include "node/cli/cluster/member_proof.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "crdt/base/bytes.h"
+#include "tests/support/gossip/roster_entries.h"
+
+namespace {
+
+using testing::HasSubstr;
+using tests::Admissions;
+
+class MemberProof : public testing::Test {
+ protected:
+  void say(const gossip::RosterEntry& entry) {
+    said_.push_back(crdt::to_hex(to_record(tests::kCluster, entry).value));
+  }
+
+  [[nodiscard]] crdt::Result<gossip::Member> proven(const std::string& name) const {
+    return node::cli::read_member_proof(said_, tests::kCluster,
+                                        {gossip::verify_key_of(ours_.operator_seed)},
+                                        gossip::public_key_of(tests::identity(name)));
+  }
+
+  const Admissions ours_{};
+  nlohmann::json said_ = nlohmann::json::array();
+};
+
+TEST_F(MemberProof, AMemberIsWhoAnOperatorsTokenLetInWithItsNextVersion) {
+  say(ours_.founder());
+  say(ours_.joined("b", 7));
+  const auto member = proven("b");
+  ASSERT_TRUE(member);
+  EXPECT_EQ(member->name, "b");
+  EXPECT_EQ(member->version, 2U);
+}
+
+TEST_F(MemberProof, AKeyThatAHostilePeerNamesIsNotSigned) {
+  say(ours_.founder());
+  say(ours_.self("x", 1));
+  EXPECT_THAT(proven("x").error().message, HasSubstr("nothing was signed"));
+}
+
+TEST_F(MemberProof, NorIsOneThatAnotherOperatorLetIn) {
+  const Admissions theirs{tests::seed(201)};
+  say(theirs.founder());
+  say(theirs.joined("b", 7));
+  EXPECT_FALSE(proven("b"));
+}
+
+TEST_F(MemberProof, AnAnswerThatHoldsNoEntriesProvesNothing) {
+  said_ = {7, "zz", "", nullptr};
+  EXPECT_FALSE(proven("a"));
+}
+
+}  // namespace

@@ -1,0 +1,14 @@
+#include "node/cli/common/command.h"
+
+#include <gtest/gtest.h>
+
+namespace {
+
+// It would clear the terminal, or type into it.
+TEST(Command, WhatAPeerAnsweredReachesTheTerminalAsPlainText) {
+  testing::internal::CaptureStderr();
+  EXPECT_EQ(node::cli::failed(crdt::Error("it says \x1b[2J"), node::cli::kUnusable), 2);
+  EXPECT_EQ(testing::internal::GetCapturedStderr(), "muster: it says \\x1b[2J\n");
+}
+
+}  // namespace

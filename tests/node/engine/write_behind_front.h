@@ -1,0 +1,67 @@
+// A WriteBehind with its journal, over a store in memory, and what lies where.
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <cstddef>
+#include <map>
+#include <memory>
+
+#include "node/engine/memory_store.h"
+#include "node/engine/write_behind.h"
+#include "simulation/disk/store_front.h"
+
+namespace test {
+
+using Rows = std::map<crdt::Bytes, crdt::Bytes>;
+
+inline constexpr node::WriteBehind::Limits kSmall{4'096, 64};
+
+inline Rows range_of(crdt::Transaction& txn, crdt::BytesView from = "", crdt::BytesView to = "") {
+  Rows all;
+  txn.scan(from, to, [&](crdt::BytesView key, crdt::BytesView value) {
+    EXPECT_TRUE(all.emplace(key, value).second);
+    return true;
+  });
+  return all;
+}
+
+inline Rows contents_of(node::Store& store) {
+  Rows all = range_of(store.begin());
+  store.abort();
+  return all;
+}
+
+// What lies in its place in the store behind.
+inline Rows placed_in(const node::MemoryStore& store) {
+  return {store.contents().begin(), store.contents().lower_bound(node::WriteBehind::kFirstKey)};
+}
+
+class Front final : private simulation::Journaled, public simulation::StoreFront {
+ public:
+  static constexpr std::size_t kJournalPages = 128;  // More than any limit; each start reads all.
+
+  Front(node::Store& store, node::WriteBehind::Limits limits)
+      : Journaled(store, kJournalPages, limits), StoreFront(behind) {}
+
+  [[nodiscard]] crdt::Result<void> open() { return behind.open(); }
+
+  [[nodiscard]] bool check_journal() { return behind.check_journal(); }
+  [[nodiscard]] std::size_t waiting_bytes() const { return behind.waiting_bytes(); }
+  [[nodiscard]] std::uint64_t journal_pages() const { return behind.journal_pages(); }
+};
+
+inline std::unique_ptr<Front> open_on(node::Store& store,
+                                      node::WriteBehind::Limits limits = kSmall) {
+  auto front = std::make_unique<Front>(store, limits);
+  const auto opened = front->open();
+  EXPECT_TRUE(opened) << opened.error().message;
+  return front;
+}
+
+inline void put(node::Store& store, crdt::BytesView key, crdt::BytesView value) {
+  store.begin().put(key, value);
+  EXPECT_TRUE(store.commit());
+}
+
+}  // namespace test

@@ -1,0 +1,32 @@
+// ForgetfulStore: a store that now and then says that it has stored what it forgot.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+
+#include "simulation/disk/memory_disk.h"
+#include "simulation/disk/store_front.h"
+
+namespace tests {
+
+class ForgetfulStore final : public simulation::StoreFront {
+ public:
+  explicit ForgetfulStore(simulation::MemoryDisk& disk) : StoreFront(disk) {}
+
+  [[nodiscard]] static simulation::WrapStore wrap() {
+    return [](simulation::MemoryDisk& disk) { return std::make_unique<ForgetfulStore>(disk); };
+  }
+
+  boost::system::result<void, node::CommitError> commit() override {
+    if (++commits_ % kForgottenOneIn != 0) return StoreFront::commit();
+    abort();
+    return {};
+  }
+
+ private:
+  static constexpr std::uint64_t kForgottenOneIn = 100;
+
+  std::uint64_t commits_ = 0;
+};
+
+}  // namespace tests

@@ -1,0 +1,40 @@
+#include "tests/simulation/run/old_release.h"
+
+namespace tests {
+
+using simulation::NodeIndex;
+
+OldRelease::OldRelease(const simulation::Options& options, std::set<NodeIndex> old)
+    : old_(std::move(old)), rng_(crdt::Rng::Seed{static_cast<std::uint8_t>(options.seed)}) {
+  const auto setups = simulation::first_setups(options);
+  for (NodeIndex node = 0; node < setups.size(); ++node) {
+    configs_.push_back(simulation::config_of(options, node, *setups[node]).gossip);
+  }
+}
+
+simulation::Middle::Out OldRelease::opened(std::uint64_t connection, NodeIndex dialler,
+                                           NodeIndex accepter) {
+  if (!old_.contains(dialler) && !old_.contains(accepter)) return {};
+  Between& between = between_[connection];
+  const simulation::LinkTap::Pass pass = [this, &between](bool from_dialler,
+                                                          crdt::BytesView frame) {
+    crdt::Bytes octets;
+    for (const SaidV1& said : between.ears[from_dialler].hear(frame)) {
+      ++said_[said.name];
+      octets += said.octets;
+    }
+    return octets;
+  };
+  between.tap =
+      std::make_unique<simulation::LinkTap>(configs_[dialler], configs_[accepter], rng_, pass);
+  return between.tap->start();
+}
+
+simulation::Middle::Out OldRelease::bytes(std::uint64_t connection, bool from_dialler,
+                                          crdt::Bytes bytes) {
+  const auto found = between_.find(connection);
+  if (found == between_.end()) return untouched(from_dialler, std::move(bytes));
+  return found->second.tap->bytes(from_dialler, bytes);
+}
+
+}  // namespace tests

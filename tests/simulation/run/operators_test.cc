@@ -1,0 +1,131 @@
+// Runs of a cluster that operators look after: nodes join it, leave it and come back with new keys.
+#include <gtest/gtest.h>
+
+#include "simulation/report/report.h"
+#include "simulation/run/run.h"
+
+namespace {
+
+using namespace simulation;
+
+Report run_lines(const std::string& lines, const std::string& options = "nodes=4 members=3") {
+  const auto plan =
+      parse_plan("options seed=1 " + options + " length_us=40000000 faults=none\n" + lines);
+  EXPECT_TRUE(plan) << plan.error().message;
+  return plan ? run(*plan, {}) : Report{};
+}
+
+std::string why(const Report& report) {
+  return report.failure ? line_of(*report.failure, report.seed, "") : "";
+}
+
+TEST(Operators, LetANodeJoinWithAToken) {
+  const Report report = run_lines(
+      "0:01.000000 order invite about=t1 token= to=a,b\n"
+      "0:03.000000 order join about=d token=t1 to=a,b\n"
+      "0:09.000000 command trigger=1 user=U1 channel=C1 to=d,a doubles= text=add job\n");
+  EXPECT_EQ(why(report), "");
+  EXPECT_EQ(report.coverage.count(Mark::kNodeJoined), 1u);
+  EXPECT_EQ(report.acknowledged, 1u);
+}
+
+TEST(Operators, RemoveADrainedNodeAndLetItsMachineReturnWithANewKey) {
+  const Report report = run_lines(
+      "0:01.000000 command trigger=1 user=U1 channel=C1 to=b,a doubles= text=add job\n"
+      "0:02.000000 order drain about=b token= to=a,c\n"
+      "0:08.000000 order remove about=b token= to=a,c\n"
+      "0:12.000000 order invite about=t1 token= to=a,c\n"
+      "0:14.000000 order join about=b token=t1 to=a,c\n");
+  EXPECT_EQ(why(report), "");
+  EXPECT_EQ(report.coverage.count(Mark::kNodeRemoved), 1u);
+  EXPECT_EQ(report.coverage.count(Mark::kNodeReplaced), 1u);
+}
+
+// Whatever breaks at whichever moment: the join can be run again, and ends whole.
+TEST(Operators, RunAJoinAgainThatWasBrokenOff) {
+  std::uint64_t again = 0;
+  for (int amount = 0; amount < 6; ++amount) {
+    for (int step = 0; step < 6; step += 2) {
+      const Report report = run_lines(
+          "0:01.000000 order invite about=t1 token= to=a,b\n"
+          "0:02.900000 fault during-join for=0:05.000000 nodes=d amount=" +
+          std::to_string(amount) + " salt=" + std::to_string(step) +
+          "\n0:03.000000 order join about=d token=t1 to=a,b\n");
+      EXPECT_EQ(why(report), "") << "amount " << amount << ", step " << step;
+      EXPECT_EQ(report.coverage.count(Mark::kNodeJoined), 1u);
+      again += report.coverage.count(Mark::kJoinRunAgain);
+    }
+  }
+  EXPECT_GT(again, 0u);
+}
+
+// Let in by one peer and removed at another before it hears of either.
+TEST(Operators, RemoveANodeWhoseJoinIsNotAnsweredYet) {
+  for (int millisecond = 10; millisecond < 20; ++millisecond) {
+    for (const std::string removal : {"remove", "force-out"}) {
+      const Report report = run_lines(
+          "0:01.000000 order invite about=t1 token= to=a,b\n"
+          "0:03.000000 order join about=d token=t1 to=a,b\n"
+          "0:03.0" +
+          std::to_string(millisecond) + "000 order " + removal + " about=d token= to=a,b\n");
+      EXPECT_EQ(why(report), "") << removal << " after " << millisecond << " ms";
+    }
+  }
+}
+
+// What it had not told Slack yet woke it without end.
+TEST(Operators, LetARemovedNodeRest) {
+  const Report report = run_lines(
+      "0:35.000000 command trigger=1 user=U1 channel=C1 to=b,a doubles= text=add job\n"
+      "0:35.100000 order force-out about=b token= to=a,c\n",
+      "nodes=4 members=3 slack_calls=1");
+  EXPECT_EQ(why(report), "");
+  EXPECT_EQ(report.coverage.count(Mark::kNodeRemoved), 1u);
+}
+
+TEST(Operators, RefuseARevokedAdmin) {
+  const Report report = run_lines(
+      "0:01.000000 order grant about=alice token= to=a\n"
+      "0:02.000000 order revoke about=alice token= to=b\n"
+      "0:03.000000 order knock about=alice token= to=b\n");
+  EXPECT_EQ(why(report), "");
+  EXPECT_GE(report.coverage.count(Mark::kAdminRefused), 1u);
+}
+
+TEST(Operators, CarryOutTheirOrdersInTheShortestRun) {
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    Options options;
+    options.seed = seed;
+    options.members = 3;
+    options.length = 6s;
+    options.faults = *parse_faults("none");
+    EXPECT_EQ(why(run(draw_plan(draw_options(options, true)), {})), "") << "seed " << seed;
+  }
+}
+
+TEST(Operators, ImportAnOldFileThatUndoesNothingNewer) {
+  const Report report = run_lines(
+      "0:01.000000 command trigger=1 user=U1 channel=C1 to=a doubles= text=add job\n"
+      "0:02.000000 order export about=e1 token= to=a\n"
+      "0:03.000000 command trigger=2 user=U2 channel=C1 to=b doubles= text=1 !done\n"
+      "0:04.000000 order import about=e1 token= to=c\n");
+  EXPECT_EQ(why(report), "");
+  EXPECT_EQ(report.coverage.count(Mark::kFileImported), 1u);
+}
+
+// The oracle misses what an answer claimed wherever it was not lost; what is in a file is not.
+TEST(Operators, BringBackFromAFileWhatALostDiskHadAlone) {
+  const std::string lines =
+      "0:05.000000 fault partition for=0:25.000000 nodes=b amount=0 salt=1\n"
+      "0:06.000000 command trigger=1 user=U1 channel=C1 to=b doubles= text=add job\n"
+      "0:07.000000 order export about=e1 token= to=b\n"
+      "0:08.000000 fault wipe for=0:05.000000 nodes=b amount=0 salt=2\n";
+  const Report report = run_lines(lines + "0:35.000000 order import about=e1 token= to=c\n");
+  EXPECT_EQ(why(report), "");
+  EXPECT_EQ(report.acknowledged, 1u);
+  EXPECT_EQ(report.coverage.count(Mark::kWipedWithUnsharedChanges), 0u);
+  // Nobody imports it: nothing is asked for.
+  EXPECT_EQ(run_lines(lines).coverage.count(Mark::kWipedWithUnsharedChanges), 1u);
+}
+
+}  // namespace

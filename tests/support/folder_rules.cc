@@ -1,0 +1,80 @@
+#include "tests/support/folder_rules.h"
+
+#include <algorithm>
+#include <vector>
+
+namespace tests {
+namespace {
+
+// Stands for every folder of slack/ that is not listed, so a new feature needs no entry.
+constexpr std::string_view kAnyFeature = "slack/*";
+
+// A file may include headers of its own folder and of earlier ones. may_include() adds exceptions.
+// clang-format off
+const std::vector<std::string_view> kFolderOrder = {
+    "crdt/base", "crdt/document", "crdt/types", "crdt/codec", "crdt/repository",
+
+    "gossip/crypto", "gossip/protocol", "gossip/swim", "gossip/roster", "gossip/sync",
+    "gossip/peer",
+
+    "slack/text", "slack/inbound", "slack/outbound", "slack/feature",
+    "slack/incident/grammar", "slack/incident/model", "slack/incident/view",
+    "slack/incident/board", "slack/incident", kAnyFeature, "slack", "slack/fake",
+
+    "node/core", "node/state", "node/admin", "node/replica", "node/engine", "node/os", "node/disk",
+    "node/net", "node/config", "node/backup", "node/server", "node/cli/common", "node/cli/diagnose",
+    "node/cli/cluster", "node/cli/data", "node/cli/harness", "node/cli/demo", "node/cli/bench/load",
+    "node/cli/bench", "node",
+
+    "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
+    "simulation/check", "simulation/run", "simulation/report", "simulation/cli",
+    "simulation/maelstrom",
+};
+// clang-format on
+
+// Returns the end of kFolderOrder for a folder that is not listed.
+auto position_of_folder(std::string_view folder) {
+  return std::find(kFolderOrder.begin(), kFolderOrder.end(), folder);
+}
+
+auto position_of_file(std::string_view path) {
+  const auto found = position_of_folder(path.substr(0, path.rfind('/')));
+  const bool is_feature = found == kFolderOrder.end() && path.starts_with("slack/");
+  return is_feature ? position_of_folder(kAnyFeature) : found;
+}
+
+// Returns "slack/incident" for every file of that feature, and "" outside features.
+std::string_view feature_of(std::string_view path) {
+  const auto position = position_of_file(path);
+  if (position <= position_of_folder("slack/feature")) return {};
+  if (position > position_of_folder(kAnyFeature)) return {};
+  return path.substr(0, path.find('/', path.find('/') + 1));
+}
+
+}  // namespace
+
+bool is_listed(std::string_view path) {
+  return path.starts_with("tests/") || position_of_file(path) != kFolderOrder.end();
+}
+
+bool is_pure(std::string_view path) {
+  return position_of_file(path) <= position_of_folder("node/replica");
+}
+
+bool may_include(std::string_view path, std::string_view header) {
+  if (path.starts_with("tests/")) return true;
+  if (path.starts_with("slack/") && header.starts_with("gossip/")) return false;
+  const bool between_features = !feature_of(path).empty() && !feature_of(header).empty();
+  if (between_features && feature_of(path) != feature_of(header)) return false;
+  if (path.starts_with("node/") && header.starts_with("slack/fake/")) {
+    return path.starts_with("node/cli/");
+  }
+  // The simulator replaces the node's I/O. Only its disks may use the real store.
+  if (path.starts_with("simulation/") && header.starts_with("node/")) {
+    return position_of_file(header) <= position_of_folder("node/engine") ||
+           (path.starts_with("simulation/disk/") && header.starts_with("node/disk/"));
+  }
+  return position_of_file(header) <= position_of_file(path);
+}
+
+}  // namespace tests
