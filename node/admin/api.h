@@ -19,7 +19,7 @@
 #include "gossip/peer/peer.h"
 #include "node/core/admin_token.h"
 #include "node/core/effects.h"
-#include "node/replica/replica.h"
+#include "node/core/replica_config.h"
 #include "node/state/status.h"
 #include "node/state/wait.h"
 #include "slack/text/form.h"

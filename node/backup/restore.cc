@@ -13,6 +13,7 @@
 #include "node/disk/store_marker.h"
 #include "node/os/dir_lock.h"
 #include "node/os/rights.h"
+#include "node/os/sync_folder.h"
 
 namespace node {
 namespace {

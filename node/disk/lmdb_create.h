@@ -19,7 +19,4 @@ inline constexpr std::uint64_t kMapAlign = 1 << 20;  // A multiple of any page s
 [[nodiscard]] int create_lmdb_file(const std::string& path, std::uint64_t map_bytes,
                                    crdt::BytesView key, crdt::BytesView value);
 
-// Gives a synced file its name, durably; EEXIST where that is taken. 0, or what the system says.
-[[nodiscard]] int publish_file(const std::string& unfinished, const std::string& path);
-
 }  // namespace node

@@ -15,9 +15,9 @@
 #include <filesystem>
 #include <thread>
 
-#include "node/disk/lmdb_create.h"
 #include "node/os/disk_full.h"
 #include "node/os/rights.h"
+#include "node/os/sync_folder.h"
 
 namespace node {
 namespace {

@@ -15,4 +15,10 @@ int sync_folder(const std::filesystem::path& folder) {
   return code == EINVAL ? 0 : code;  // A file system where folders need none.
 }
 
+int publish_file(const std::string& unfinished, const std::string& path) {
+  if (::link(unfinished.c_str(), path.c_str()) != 0) return errno;
+  if (::unlink(unfinished.c_str()) != 0) return errno;
+  return sync_folder(std::filesystem::absolute(path).parent_path());
+}
+
 }  // namespace node

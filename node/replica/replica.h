@@ -7,44 +7,16 @@
 // Thread   one.
 #pragma once
 
-#include <map>
 #include <memory>
-#include <string>
-#include <vector>
 
 #include "crdt/base/instant.h"
 #include "crdt/base/rng.h"
 #include "crdt/repository/transaction.h"
-#include "gossip/protocol/config.h"
-#include "node/core/admin_token.h"
 #include "node/core/effects.h"
 #include "node/core/event.h"
+#include "node/core/replica_config.h"
 
 namespace node {
-
-// For how long records are kept: node/state/retention.h.
-struct RetentionConfig {
-  std::chrono::seconds keep{std::chrono::hours(24) * 365};
-  // Between two moves of the horizon: each is a change, and a walk on every peer.
-  std::chrono::seconds step{std::chrono::hours(24)};
-  // How often it is looked whether every peer is there and holds what the others do.
-  std::chrono::seconds look_every{60};
-};
-
-struct ReplicaConfig {
-  std::string name;   // This node's name, as operators call it.
-  char letter = 'a';  // Shown in task numbers minted during a split; unique in the cluster.
-  std::string signing_secret;            // Slack's.
-  bool draining = false;                 // As after the event Draining.
-  std::vector<AdminToken> admin_tokens;  // Whoever shows none of these is told nothing.
-  bool debug_notices = false;  // Whether Notices of Level::kDebug are wanted: one for each change.
-  gossip::Config gossip;
-  // How long a reply waits for every live peer to hold the change durably, so that the next request
-  // finds it on any peer. 25 ms is below what a person notices; 0 replies at once.
-  std::chrono::milliseconds reply_hold_max{25};
-  RetentionConfig retention;
-  bool slack_calls = false;  // Whether calls of Slack's Web API can be made: a token is configured.
-};
 
 class Replica {
  public:

@@ -19,11 +19,6 @@ constexpr Duration kStartedAgain = 5s;  // A process that ended, by whoever look
 
 }  // namespace
 
-Storage memory_storage(WrapStore wrap) {
-  return {[wrap = std::move(wrap)](NodeIndex, bool) { return std::make_unique<MemoryDisk>(wrap); },
-          {}};
-}
-
 struct Cluster::Node final : node::Performer {
   // Called from within a batch: the work leaves when the commit is over.
   void perform(node::Effects&& effects) override { work.emplace_back(std::move(effects)); }

@@ -1,5 +1,5 @@
-// JournaledDisk: a node's store as production lays it out: node/engine/write_behind.h over its disk, here
-// one in memory.
+// JournaledDisk: a node's store as production lays it out: node/engine/write_behind.h over its
+// disk, here one in memory.
 //
 // Size     limits far below production's, drawn from the seed: minutes of a simulated channel then
 //          reach what takes production hours: full journals, trimmed pages, rounds of the ring. The
@@ -8,7 +8,7 @@
 #pragma once
 
 #include "node/engine/write_behind.h"
-#include "simulation/cluster/cluster.h"
+#include "simulation/disk/storage.h"
 #include "simulation/disk/store_front.h"
 
 namespace simulation {

@@ -1,14 +1,15 @@
 // LmdbDisk: a Disk that holds production's own store, LMDB behind its journal, in files whose
 // writes and syncs fail, and that lose what was not synced.
 //
-// Shape    a folder as `muster serve` has it (node/disk/lmdb_store.h, node/disk/journal_file.h), read and
-//          written by that code; below it simulation/disk/unsynced_files.h. The power goes at an
-//          operation of the store, at a write, or before or after a sync: from there on every call
-//          fails and changes nothing, and PowerLoss is thrown when the store's call is over.
+// Shape    a folder as `muster serve` has it (node/disk/lmdb_store.h, node/disk/journal_file.h),
+//          read and written by that code; below it simulation/disk/unsynced_files.h. The power goes
+//          at an operation of the store, at a write, or before or after a sync: from there on every
+//          call fails and changes nothing, and PowerLoss is thrown when the store's call is over.
 //          Stores of all nodes carry one name, so that a copy of another node's can be opened.
 //          Where a store is damaged nothing is put aside, as production does: no fault of these
 //          damages LMDB's pages, so such a store is a finding.
-// Size     the journal's ring and the table are as small as simulation/disk/journaled_disk.h draws them.
+// Size     the journal's ring and the table are as small as simulation/disk/journaled_disk.h draws
+//          them.
 // Laws     names of folders and of journals, which are drawn from the system, reach nobody above.
 #pragma once
 
@@ -18,9 +19,9 @@
 #include <string>
 
 #include "node/engine/write_behind.h"
-#include "simulation/cluster/cluster.h"
 #include "simulation/core/dice.h"
 #include "simulation/disk/disk.h"
+#include "simulation/disk/storage.h"
 #include "simulation/disk/unsynced_files.h"
 
 namespace simulation {
