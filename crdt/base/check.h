@@ -1,7 +1,7 @@
 // CHECK: a broken invariant is a bug, and a bug stops the process in every build.
 //
-// Bad input is never a CHECK: it is a Result (crdt/base/result.h). The simulator finds a failed CHECK by
-// seed; a production process stops before it can write what it no longer understands.
+// Bad input is never a CHECK: it is a Result (crdt/base/result.h). The simulator finds a failed
+// CHECK by seed; a production process stops before it can write what it no longer understands.
 #pragma once
 
 namespace crdt {

@@ -1,7 +1,7 @@
 // Checksum: finds stored values that a disk, a bad copy or a stray write has changed.
 //
-// Shape    value, then the 8 octets of its hash64 (crdt/base/hash64.h), big-endian. It guards against
-//          accidents, not against people: whoever can write the store can write the sum.
+// Shape    value, then the 8 octets of its hash64 (crdt/base/hash64.h), big-endian. It guards
+//          against accidents, not against people: whoever can write the store can write the sum.
 // Errors   a value too short to hold a sum, or with a wrong one, is an Error: the store is damaged.
 #pragma once
 

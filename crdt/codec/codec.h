@@ -54,10 +54,10 @@ inline constexpr int kNestingMax = 8;
 [[nodiscard]] Bytes encode(const Fragment& fragment);
 [[nodiscard]] Bytes encode(const Record& record);
 
-// One group of a document (crdt/document/leaf.h), in the order given: only ever stored, so not Cap'n Proto
-// but crdt/base/byte_io.h, which is a third as long and several times as fast. What a leaf shares with
-// the one before it is said once: the begin of its path, and the request that wrote both. Groups of
-// a store of format 4 are read, too.
+// One group of a document (crdt/document/leaf.h), in the order given: only ever stored, so not
+// Cap'n Proto but crdt/base/byte_io.h, which is a third as long and several times as fast. What a
+// leaf shares with the one before it is said once: the begin of its path, and the request that
+// wrote both. Groups of a store of format 4 are read, too.
 [[nodiscard]] Bytes encode_leaves(std::span<const Leaf> group);
 
 // The leaves of such a group one by one. Whoever only judges them needs no memory for each.

@@ -1,6 +1,6 @@
 // CompactDelta: the bytes of a Delta on a link that carries thousands like it. What a link has
-// carried before is a reference (crdt/codec/compact_names.h), and what follows from the rest is left out.
-// The stored form, and that of what is sent once, is crdt/codec/codec.h's.
+// carried before is a reference (crdt/codec/compact_names.h), and what follows from the rest is
+// left out. The stored form, and that of what is sent once, is crdt/codec/codec.h's.
 //
 // Shape    numbers are varints, a `name` is a reference or the name itself.
 //            count, and each replica that the delta names: its name of 8 octets; ascending
@@ -10,7 +10,8 @@
 //            count, and each written leaf: one octet of LeafFlags, then what these do not say:
 //              dot      see below
 //              stamp    16 octets of request id, the author's name
-//              path     the name of its group (crdt/document/leaf.h) with the slash behind it, and the name
+//              path     the name of its group (crdt/document/leaf.h) with the slash behind it, and
+//              the name
 //                       of the rest
 //              rank     minus that of the leaf before, zigzag
 //              value    length, octets
@@ -19,8 +20,8 @@
 //          "The leaf before" of the first: rank 0, nobody's stamp, and a dot that the first dot of
 //          `advance` follows.
 // Size     a delta of one event by one of three writers: about 50 octets and its values.
-// Laws     read(write(x)) == x for whatever decode_delta of crdt/codec/codec.h accepts. What is read
-//          obeys the Laws there: the same bounds, the same judgement.
+// Laws     read(write(x)) == x for whatever decode_delta of crdt/codec/codec.h accepts. What is
+//          read obeys the Laws there: the same bounds, the same judgement.
 #pragma once
 
 #include "crdt/base/byte_io.h"

@@ -1,5 +1,5 @@
-// NameTable, NameReader: the ids that a message names, once each; the two halves of crdt/codec/codec.cc
-// that know how document.capnp refers to them.
+// NameTable, NameReader: the ids that a message names, once each; the two halves of
+// crdt/codec/codec.cc that know how document.capnp refers to them.
 //
 // Shape    replicas and stamps ascend, so places sort as what they stand for, and a list of packed
 //          dots ascends exactly where the dots do.

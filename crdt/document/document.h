@@ -2,8 +2,8 @@
 //
 // Shape    live leaves by path (siblings where writers were concurrent), kept in the groups that
 //          are stored together (crdt/document/leaf.h), marks of handled requests apart and packed
-//          (crdt/document/handled_mark.h); and one version vector. A dot under the vector that is not live
-//          is dead: there are no tombstones.
+//          (crdt/document/handled_mark.h); and one version vector. A dot under the vector that is
+//          not live is dead: there are no tombstones.
 // Size     octets() is at most kOctetsMax: Repository sees to it, so that all of it fits a message.
 // Laws     equal vectors mean equal states. apply and merge commute, associate and are idempotent.
 //          Siblings of a path are bounded by its concurrent writers.
@@ -89,8 +89,8 @@ class Document {
   // The first packed mark at or behind `request` in their order.
   [[nodiscard]] Marks::const_iterator marks_from(const RequestId& request) const;
 
-  // Every core leaf (crdt/types/core_leaf.h), in no order: what finds one of many entities reads these
-  // alone. Valid until the document changes.
+  // Every core leaf (crdt/types/core_leaf.h), in no order: what finds one of many entities reads
+  // these alone. Valid until the document changes.
   struct Core {
     Dot dot;
     Groups::const_iterator group;
@@ -118,8 +118,8 @@ class Document {
   // Every live leaf, marks included, in the order of dots.
   [[nodiscard]] std::vector<Leaf> leaves() const;
 
-  // The live leaves of one group (crdt/document/leaf.h), marks included, in the order of their paths and
-  // dots.
+  // The live leaves of one group (crdt/document/leaf.h), marks included, in the order of their
+  // paths and dots.
   [[nodiscard]] std::vector<Leaf> group(std::string_view name) const;
 
   // True if nothing is missing between this state and `delta`.

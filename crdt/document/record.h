@@ -5,7 +5,8 @@
 //          keys.
 // Size     kRecordKeyBytesMax and kRecordValueBytesMax bound what a peer may send.
 // Laws     union commutes, associates and is idempotent even where a peer breaks the rule that
-//          equal keys have equal values; then the greater value wins: tests/crdt/document/record_test.cc.
+//          equal keys have equal values; then the greater value wins:
+//          tests/crdt/document/record_test.cc.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
-// DocumentRows: what the rows of a stored document hold (crdt/repository/keyspace.h): one header, the leaves
-// of each group (crdt/codec/codec.h), and packed marks (crdt/document/handled_mark.h).
+// DocumentRows: what the rows of a stored document hold (crdt/repository/keyspace.h): one header,
+// the leaves of each group (crdt/codec/codec.h), and packed marks (crdt/document/handled_mark.h).
 //
 // Errors   a value that makes no sense for its row is an Error. Checksums were judged before.
 #pragma once

@@ -11,7 +11,8 @@
 //   w                                      who says that the last run wrote two histories, if any
 //   j                                      by what the owner judged what peers sent
 //   q                                      that the digest is to be counted; absent where it is
-//   x <document key>                       that the document was found damaged (crdt/repository/damage.h)
+//   x <document key>                       that the document was found damaged
+//   (crdt/repository/damage.h)
 //
 // Shape    the header lies behind the handled marks and before the tasks ("t/..."), so that what
 //          one command changes lies on few pages. Marks are named by their dots, so that those

@@ -1,7 +1,7 @@
 // AddWinsSet: a set in which an add beside a concurrent remove stays.
 //
-// Shape    element -> path "<prefix>/<escaped element>" (crdt/document/path.h); present while a leaf is
-//          live. An element may carry bytes of its own: they read as a register.
+// Shape    element -> path "<prefix>/<escaped element>" (crdt/document/path.h); present while a
+//          leaf is live. An element may carry bytes of its own: they read as a register.
 // Size     prefix and escaped element together stay within kPathBytesMax.
 // Laws     a remove takes away only the adds that it saw: tests/crdt/document/schedule_law_test.cc.
 #pragma once

@@ -4,13 +4,14 @@
 //          what the caller wants to find again by request: the number of its request record.
 //          It is added in the delta of the change itself, so whoever has the change has the mark.
 // Size     an hour of requests: every add looks at kSweepEntries others and removes the old ones,
-//          and at as many of those that no mark can express (crdt/document/handled_mark.h). Where there are
-//          kHandledMax, it removes the oldest eighth of them at once, however young: what lies
-//          side by side in a store goes together.
+//          and at as many of those that no mark can express (crdt/document/handled_mark.h). Where
+//          there are kHandledMax, it removes the oldest eighth of them at once, however young: what
+//          lies side by side in a store goes together.
 //          No state is kept for that: the sweep starts behind the new request's own id, and ids are
 //          hashes, so it visits every entry alike. A request that several replicas handled keeps
 //          its marks: they tell what it wrote twice from what two people wrote.
-// Laws     a late retry never beats a change that saw the original: tests/crdt/types/handled_set_test.cc.
+// Laws     a late retry never beats a change that saw the original:
+//          tests/crdt/types/handled_set_test.cc.
 #pragma once
 
 #include <cstddef>

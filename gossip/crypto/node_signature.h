@@ -3,7 +3,8 @@
 //
 // Shape    XEdDSA. Each X25519 key pair is an Ed25519 one in other coordinates: a node's VerifyKey
 //          is its PublicKey as a point of the Edwards curve; of the two there are, that of sign 0.
-//          Signatures are plain Ed25519's, and verifies() of gossip/crypto/signing_keys.h judges them.
+//          Signatures are plain Ed25519's, and verifies() of gossip/crypto/signing_keys.h judges
+//          them.
 // Laws     signing is deterministic, as Ed25519's is: the random octets that XEdDSA allows for are
 //          zeros. tests/gossip/crypto/node_signature_test.cc.
 // Source   Perrin, "The XEdDSA and VXEdDSA Signature Schemes", revision 1, sections 2.3 and 3.1.

@@ -9,8 +9,8 @@ namespace gossip {
 namespace {
 
 // Whether who would ask with `context` lacks just what the fragment brings. Where it has some of
-// it, by others, or either side has another history of the other (gossip/sync/unshared.h), it asks by
-// name, and that shows.
+// it, by others, or either side has another history of the other (gossip/sync/unshared.h), it asks
+// by name, and that shows.
 bool lacks_just_that(const crdt::VersionVector& context, const crdt::Fragment& fragment) {
   const auto& entries = fragment.context.entries();
   return context.covers(fragment.asker) && std::ranges::all_of(entries, [&](const auto& entry) {

@@ -66,7 +66,8 @@ class Peer {
   static constexpr std::size_t kLingeringMax = 1'024;
 
   // Of answers on their way. With 10 ms there and back that is still 100 MB/s, and an eighth of
-  // what the transport queues for a slow peer before it closes the link (node/net/peer_transport.h).
+  // what the transport queues for a slow peer before it closes the link
+  // (node/net/peer_transport.h).
   static constexpr std::size_t kAnswerWindow = 1 << 20;
   static constexpr std::size_t kAnswersAPing = 64 << 10;  // The window's marks.
   // Of them made in one step for a link: some documents, read in half a millisecond, so that no

@@ -1,12 +1,12 @@
 // Peer's half for a cluster too large for all to link with all: whom it links with, and where
 // changes are pushed.
 //
-// Shape    near peers are the neighbours on the rings of gossip/swim/overlay.h: of all members, so that
-//          who was cut off is dialled where it was, and of those alive, so that the rings close
-//          over the dead. Changes pass at once along the branches; on the other links both ends
-//          offer what they hold by name, a while later, as third peers' changes are offered in a
-//          small cluster. Who finds a branch without a link, or hears late and by name what is new
-//          to it, grafts: it asks for everything at once. What then comes twice is pruned.
+// Shape    near peers are the neighbours on the rings of gossip/swim/overlay.h: of all members, so
+//          that who was cut off is dialled where it was, and of those alive, so that the rings
+//          close over the dead. Changes pass at once along the branches; on the other links both
+//          ends offer what they hold by name, a while later, as third peers' changes are offered in
+//          a small cluster. Who finds a branch without a link, or hears late and by name what is
+//          new to it, grafts: it asks for everything at once. What then comes twice is pruned.
 // Source   Plumtree (Leitao, Pereira, Rodrigues 2007). There each first copy shapes the tree, so
 //          that two changes at once can cut it at two places; here all compute the same one.
 #include <algorithm>

@@ -2,8 +2,8 @@
 // Everything else is said once a link or once a repair and is Cap'n Proto (gossip/protocol/wire.h).
 //
 // Shape    push    seq; 2 * number of deltas, plus 1 if first-hand; each delta: a reference to its
-//                  document's key (crdt/codec/compact_names.h), then crdt/codec/compact_delta.h; to the end,
-//                  each record: length, key, length, value
+//                  document's key (crdt/codec/compact_names.h), then crdt/codec/compact_delta.h; to
+//                  the end, each record: length, key, length, value
 //          pushed  to the end, each seq less the one before, zigzag
 //          Numbers are varints. A later version that needs more sends a kind of message of its own.
 // Size     as the names below, and kListMax.

@@ -1,5 +1,5 @@
-// CompareWire: what peers say while they compare their stores (gossip/sync/comparer.h), to bytes and
-// back.
+// CompareWire: what peers say while they compare their stores (gossip/sync/comparer.h), to bytes
+// and back.
 //
 // Shape    step and round, then five lists, each behind its length (crdt/base/byte_io.h). Of most
 //          messages all but one are empty.

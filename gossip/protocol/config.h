@@ -30,8 +30,8 @@ struct Config {
   // instead, and whom it removed stays out.
   std::vector<PeerConfig> peers;
 
-  // Who may let nodes in and remove them while the cluster runs (gossip/roster/roster.h). None: the peers
-  // above are all there are.
+  // Who may let nodes in and remove them while the cluster runs (gossip/roster/roster.h). None: the
+  // peers above are all there are.
   std::set<VerifyKey> operators;
 
   // The roster entries that this node was set up with, its own among them.
@@ -43,8 +43,8 @@ struct Config {
   // For how many days this node would keep records, for peers to compare; 0: it does not say.
   std::uint16_t keep_days = 0;
 
-  // Of the secret that Slack signs its requests with (gossip/crypto/secret_mark.h), for peers to compare;
-  // 0: this node does not say.
+  // Of the secret that Slack signs its requests with (gossip/crypto/secret_mark.h), for peers to
+  // compare; 0: this node does not say.
   std::uint64_t signing_mark = 0;
 
   // Where peers dial this node. It signs a roster entry of its own when that changes; empty leaves
@@ -77,8 +77,8 @@ struct Config {
   // that a scan of a short log takes several offers.
   std::size_t offer_rows_max = 512;
 
-  // Names that pushes refer to (crdt/codec/compact_names.h), from 1. Simulated clusters take fewer, so
-  // that names make room for others.
+  // Names that pushes refer to (crdt/codec/compact_names.h), from 1. Simulated clusters take fewer,
+  // so that names make room for others.
   std::uint32_t name_slots = crdt::kNameSlots;
 
   // Two peers that each hold so many documents and records find out in what they differ before a
@@ -116,13 +116,13 @@ struct Config {
   // one does not believe it: a liar costs a run in that time.
   std::chrono::milliseconds run_min{std::chrono::minutes(1)};
 
-  // How often this peer probes one of the others: what finds the dead (gossip/swim/membership.h), and
-  // nearly all that an idle peer says.
+  // How often this peer probes one of the others: what finds the dead (gossip/swim/membership.h),
+  // and nearly all that an idle peer says.
   std::chrono::milliseconds probe_every{800};
 
   // Members that all link with each other, this one among them: a change takes one step to each.
-  // More of them link with some others each, and it takes a tree's way (gossip/swim/overlay.h): with
-  // 100, all of whom offer each other what they have, a change costs 10,000 messages.
+  // More of them link with some others each, and it takes a tree's way (gossip/swim/overlay.h):
+  // with 100, all of whom offer each other what they have, a change costs 10,000 messages.
   std::size_t mesh_max = 32;
 
   static constexpr std::size_t kPeersMax = 1'024;  // Bounds what comes in; 1,000 were simulated.

@@ -2,12 +2,12 @@
 //
 // Shape    a link begins with Hello and Linked both ways, then each side, as receiver, says Resume:
 //          how far it covers the other's log. The other, as sender, sends what only it has written
-//          since (gossip/sync/missed.h), and Offers up to its tail; each is answered by Wants and, when
-//          all of it is covered durably, by Resolved. From then on local changes are Pushed at
+//          since (gossip/sync/missed.h), and Offers up to its tail; each is answered by Wants and,
+//          when all of it is covered durably, by Resolved. From then on local changes are Pushed at
 //          once, and what came from third peers is offered late and by name only: whoever is linked
 //          to its source has it already.
-// Units    seq counts rows of the sender's log (crdt/repository/log_row.h). scan numbers the receiver's
-//          Resumes: what belongs to an earlier scan is ignored.
+// Units    seq counts rows of the sender's log (crdt/repository/log_row.h). scan numbers the
+//          receiver's Resumes: what belongs to an earlier scan is ignored.
 #pragma once
 
 #include <cstdint>

@@ -17,7 +17,8 @@ struct Plain {
   bool packed = false;
 };
 
-// REQUIRES a message that has no form of its own (gossip/protocol/change_wire.h, gossip/protocol/compare_wire.h).
+// REQUIRES a message that has no form of its own (gossip/protocol/change_wire.h,
+// gossip/protocol/compare_wire.h).
 [[nodiscard]] Plain plain_body(const Message& message);
 
 // Nothing for a message that is to be skipped.

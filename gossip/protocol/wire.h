@@ -1,10 +1,11 @@
 // Wire: messages to bytes and back.
 //
 // Shape    a frame is any number of messages, each a kind (one octet), a length (varint) and a
-//          body. What is said about every change has a form of its own (gossip/protocol/change_wire.h); all
-//          else is Cap'n Proto, packed where it is short: most of it is zeros.
-// Size     hard limits on all that a peer may send; kFrameBytesMax (gossip/crypto/secure_channel.h) bounds
-//          the whole.
+//          body. What is said about every change has a form of its own
+//          (gossip/protocol/change_wire.h); all else is Cap'n Proto, packed where it is short: most
+//          of it is zeros.
+// Size     hard limits on all that a peer may send; kFrameBytesMax (gossip/crypto/secure_channel.h)
+//          bounds the whole.
 // Errors   a frame that breaks a limit or lies about its shape is refused whole: nothing of it
 //          counts. Messages of a kind that this version does not know are skipped.
 #pragma once

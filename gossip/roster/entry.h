@@ -6,7 +6,8 @@
 //            token     the joiner signs with its token, whose permit an operator signed, and with
 //                      its node's key; the sponsor, who judged expiry, countersigns: joining
 //            self      the node itself: its address, and that it is joining, active or draining
-//          It is kept as an immutable record (crdt/document/record.h): kind 'r', node key, content hash.
+//          It is kept as an immutable record (crdt/document/record.h): kind 'r', node key, content
+//          hash.
 // Size     kEntryBytesMax; a name and an address as below.
 // Laws     an entry comes back from its record, and has one: tests/gossip/roster/entry_test.cc.
 // Errors   an entry that breaks a limit, or whose signature is wrong, is refused with a sentence.

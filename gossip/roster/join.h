@@ -2,7 +2,8 @@
 //
 // Shape    the joiner dials a sponsor and says in the clear which token it holds: a u16 length that
 //          no handshake message has, a version and the token's id. Then Noise XXpsk3 under the
-//          token's key (gossip/crypto/secure_channel.h), one request, one answer, and the link ends:
+//          token's key (gossip/crypto/secure_channel.h), one request, one answer, and the link
+//          ends:
 //            request  permit, member (joining, version 1), signed with the token and the node's key
 //            answer   refused, with a sentence; or the entry, countersigned, with the rest of the
 //                     roster, the operators, the cluster's secret and what the owner hands out

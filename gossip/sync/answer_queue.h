@@ -2,7 +2,8 @@
 //
 // Shape    answers are made one message at a time, in the order wanted, documents first, so that
 //          however much is wanted, little of it is in memory at once.
-//          What the peer has missed for certain (gossip/sync/missed.h) goes first: nobody has asked.
+//          What the peer has missed for certain (gossip/sync/missed.h) goes first: nobody has
+//          asked.
 // Size     kWantedBytesMax of wants, one encoded fragment.
 #pragma once
 

@@ -7,7 +7,8 @@
 //                          <-  kUnequal   changes may be under way: asked kTries times
 //            kSums     ->  <-  kMask      sums by parts of all keys; the parts that differ
 //                                         both walk their stores and collect the items of these
-//            kSymbols  ->  <-  kMore      a sketch (crdt/base/set_sketch.h), until it tells them apart
+//            kSymbols  ->  <-  kMore      a sketch (crdt/base/set_sketch.h), until it tells them
+//            apart
 //                          <-  kNames     what the beginner lacks, by name
 //                          <-  kFound     and what it alone holds, by hash
 //            kNames    ->                 that by name

@@ -3,8 +3,8 @@
 //
 // Shape    it covers all that was held when the log stood at the cursor. Where only runs of this
 //          store have written a document since, their rows say behind which of their dots
-//          (crdt/repository/log_row.h), and that is the context which the peer would ask with. What others
-//          wrote it may have heard of elsewhere: offers name that.
+//          (crdt/repository/log_row.h), and that is the context which the peer would ask with. What
+//          others wrote it may have heard of elsewhere: offers name that.
 // Size     kRowsMax rows: whoever missed more asks for it.
 #pragma once
 

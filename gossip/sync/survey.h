@@ -18,9 +18,9 @@
 //          what was held then: no context shrinks but by a repair, which writes a new row of the
 //          log; and what differs is named by its key, however it has changed since. So whoever gets
 //          all that it is told to lack covers that place of the log.
-//          What this process wrote and nobody is known to have (gossip/sync/unshared.h) counts as not
-//          held, and ours().head lies before it: the scan that follows names it, and a peer that
-//          holds another history of it says so.
+//          What this process wrote and nobody is known to have (gossip/sync/unshared.h) counts as
+//          not held, and ours().head lies before it: the scan that follows names it, and a peer
+//          that holds another history of it says so.
 // Size     Config::survey_part_max names in memory, twice as many on the side that finds; a side
 //          names Compare::kDifferMax documents, as many records, and kEntriesMax of contexts.
 //          What a sketch misses is found by the hourly comparison (gossip/sync/comparer.h).

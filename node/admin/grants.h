@@ -9,8 +9,8 @@
 //          can fill the document, and must not keep anybody from being revoked. It also says how
 //          much was known of the document by then: what the revoked one had granted stays. What
 //          they grant where that is not known yet opens nothing once it is, nor what comes of it.
-//          The two tokens beside each store (node/config/local_access.h) are no part of this: they work
-//          before there is anybody, and when nobody is left.
+//          The two tokens beside each store (node/config/local_access.h) are no part of this: they
+//          work before there is anybody, and when nobody is left.
 //            GET  /admins          {admins: [{name, role, state, granted_by}]}; a state is granted,
 //                                  revoked, or void: granted by somebody who had been revoked
 //            POST /admins/grant    {name, role, hash}; whoever asks draws the token

@@ -1,10 +1,10 @@
 // Backup and restore: one file from a store, one store from a file.
 //
-// Shape    a backup is made from a snapshot (node/disk/lmdb_snapshot.h), so a running peer is copied
-//          without being asked. Left out: what this peer covers of others (cursors), and all that
-//          lies beside the store: node key, secrets, configuration.
-//          A restored store is marked as catching up (crdt/repository/repository.h), and draws a new replica
-//          id when it starts, as every start does.
+// Shape    a backup is made from a snapshot (node/disk/lmdb_snapshot.h), so a running peer is
+//          copied without being asked. Left out: what this peer covers of others (cursors), and all
+//          that lies beside the store: node key, secrets, configuration.
+//          A restored store is marked as catching up (crdt/repository/repository.h), and draws a
+//          new replica id when it starts, as every start does.
 // Errors   one sentence. A backup that fails leaves no file under its name. A restore reads all of
 //          the file before it touches anything, and never replaces a store.
 #pragma once

@@ -1,9 +1,9 @@
 // Export and import of a whole store: files of node/state/export.h's lines.
 //
 // Shape    an export is read from a snapshot, running peer or not, and each line is sealed together
-//          with all before it (node/backup/export_seal.h): a line that was changed, left out or cut off
-//          shows. An import reads all of the file before it changes anything; then it joins some
-//          hundred lines a commit, or hands them to a running peer.
+//          with all before it (node/backup/export_seal.h): a line that was changed, left out or cut
+//          off shows. An import reads all of the file before it changes anything; then it joins
+//          some hundred lines a commit, or hands them to a running peer.
 // Errors   bad lines are named by number, the first few of them; then nothing is imported. An
 //          import that is interrupted later is simply made again.
 #pragma once

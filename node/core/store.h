@@ -1,7 +1,7 @@
 // Store: where a node's state lives. One writer; a commit returns only when it is durable.
 //
-// LMDB in production (node/disk/lmdb_store.h); a memory store that can forget what was not synced in
-// tests and simulation.
+// LMDB in production (node/disk/lmdb_store.h); a memory store that can forget what was not synced
+// in tests and simulation.
 //
 // Thread   the driver's thread only.
 #pragma once

@@ -10,8 +10,8 @@
 namespace node {
 namespace {
 
-// A row of the driver's own, behind every row of a Replica (crdt/repository/keyspace.h). Written only to learn
-// whether a write holds.
+// A row of the driver's own, behind every row of a Replica (crdt/repository/keyspace.h). Written
+// only to learn whether a write holds.
 constexpr crdt::BytesView kProbeKey = "~probe";
 
 bool is_about_a_link(const Event& event) {

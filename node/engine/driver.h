@@ -4,8 +4,8 @@
 // takes back, nobody has seen.
 //
 // Shape    sans-IO: submit() queues, run_batch() steps the Replica over the queue inside one
-//          transaction. The shell (node/server/server.h) calls run_batch once per turn of its event loop;
-//          tests and the simulator call it when they please.
+//          transaction. The shell (node/server/server.h) calls run_batch once per turn of its event
+//          loop; tests and the simulator call it when they please.
 // Size     kBatchEventsMax events and some kBatchBytesMax a transaction; kQueueEventsMax waiting,
 //          then submit() refuses.
 // Errors   a failed commit drops the Replica, its effects and all links; a new Replica is built

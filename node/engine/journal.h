@@ -16,7 +16,8 @@
 // Errors   a batch at the end that is not whole was cut short by a crash before it was
 //          acknowledged: it is dropped, and the chain keeps its remains from ever continuing
 //          another one. A page that makes no sense before a batch that does is damage. So a disk
-//          that spoils the very last batch goes unseen here; peers miss it (crdt/repository/keyspace.h, "k").
+//          that spoils the very last batch goes unseen here; peers miss it
+//          (crdt/repository/keyspace.h, "k").
 // Source   the chain is that of SQLite's write-ahead log (sqlite.org/fileformat2.html, 4.2).
 #pragma once
 

@@ -1,5 +1,5 @@
-// JournalStorage: where the pages of a Journal lie. A file in production (node/disk/journal_file.h);
-// rows of a store that fails and forgets in tests and simulation.
+// JournalStorage: where the pages of a Journal lie. A file in production
+// (node/disk/journal_file.h); rows of a store that fails and forgets in tests and simulation.
 //
 // Shape    a run of pages of one size, each at its slot; a page that was never written is all
 //          zeros. What was written is durable when sync() returns; before that any part of it may

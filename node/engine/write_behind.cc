@@ -236,7 +236,8 @@ boost::system::result<void, CommitError> WriteBehind::commit_directly() {
       return begun;
     }
   } else {
-    // Who reads beside this one sees by the place that there was a commit (node/disk/store_reader.h).
+    // Who reads beside this one sees by the place that there was a commit
+    // (node/disk/store_reader.h).
     journal_.move_on();
   }
   txn_->put(kFirstKey, encode(journal_.begin()));

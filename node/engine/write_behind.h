@@ -1,7 +1,7 @@
 // WriteBehind: a Store in front of another one, so that a commit is one write in one place.
 //
-// A commit appends what it changed to a journal beside the store (node/engine/journal.h), and that is
-// what makes it durable. The changes themselves wait in memory, where later ones replace them.
+// A commit appends what it changed to a journal beside the store (node/engine/journal.h), and that
+// is what makes it durable. The changes themselves wait in memory, where later ones replace them.
 // When enough of them wait, they stop growing and move to their own places in the order of keys,
 // in steps of many pages, while later changes gather in a table of their own: what lies on one
 // page is written together, and most commits do not touch the store behind at all.

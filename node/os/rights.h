@@ -2,9 +2,9 @@
 // The service that owns them may be hostile: no link, no name and no memory that it shares leads to
 // what it could not reach itself, and what is made there is the service's.
 //
-// Shape    a command opens what its line names (node/os/named_file.h, node/os/new_file.h), then gives
-//          root's rights up for good (enter), and only then looks at the peer. The owner is the
-//          first on the way to a path who is not root.
+// Shape    a command opens what its line names (node/os/named_file.h, node/os/new_file.h), then
+//          gives root's rights up for good (enter), and only then looks at the peer. The owner is
+//          the first on the way to a path who is not root.
 // Errors   throws where the system refuses.
 // Others than root keep the rights they have: then nothing here does anything.
 #pragma once

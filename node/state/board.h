@@ -1,10 +1,10 @@
 // BoardKeeper: keeps the boards in Slack as the channels' documents want them.
 //
 // Shape    the log says which channels changed. Each of them is looked at until its board's record
-//          (slack/incident/model/board_record.h) says that nothing is left to do: by the peer on duty for
-//          the installation, which makes one call of Slack's Web API after another, and by all
-//          others, in case it dies. Many changes become one call: a channel is looked at again once
-//          the last call is answered, after kPause and as the rate budget allows.
+//          (slack/incident/model/board_record.h) says that nothing is left to do: by the peer on
+//          duty for the installation, which makes one call of Slack's Web API after another, and by
+//          all others, in case it dies. Many changes become one call: a channel is looked at again
+//          once the last call is answered, after kPause and as the rate budget allows.
 //          An intent is durable before its call is made: effects leave after the commit. Where no
 //          answer came, the channel's history says whether it was done, once every call that
 //          somebody may have under way has ended.

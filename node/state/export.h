@@ -8,8 +8,8 @@
 //          line ends with a "sum" (node/backup/export_seal.h), which is not looked at here.
 // Laws     an import is a join: a document is merged as a peer's would be, a record is added. So
 //          importing twice is importing once, and an old file undoes nothing that is newer.
-// Errors   what a peer could not have sent is refused (crdt/codec/codec.h): one sentence that names the
-//          field.
+// Errors   what a peer could not have sent is refused (crdt/codec/codec.h): one sentence that names
+//          the field.
 #pragma once
 
 #include <cstdint>

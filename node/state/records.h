@@ -7,7 +7,8 @@
 //                    the replica's own count of events, not the request's id, so that a busy peer
 //                    appends to its store instead of scattering; the handled mark leads back to it.
 //          Both say when they were made and to which document they belong: retention goes by that
-//          (crdt/repository/horizon.h). A request record that does not is of an earlier version, and kept.
+//          (crdt/repository/horizon.h). A request record that does not is of an earlier version,
+//          and kept.
 // Units    replica id and event are 8 octets big-endian; times are whole seconds, as Slack signed.
 #pragma once
 

@@ -1,7 +1,7 @@
 // ApiNetwork: the way from nodes to the pretend Slack and back, and what goes wrong there.
 //
-// Shape    as node/net/slack_client.h: each call is answered once, with status 0 where nothing came in
-//          time. What a node has called is on its way, whether the node lives or not.
+// Shape    as node/net/slack_client.h: each call is answered once, with status 0 where nothing came
+//          in time. What a node has called is on its way, whether the node lives or not.
 // Laws     what was called is done within kDoneWithin or never: sometimes when nobody waits for the
 //          answer any more.
 #pragma once

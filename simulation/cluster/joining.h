@@ -1,8 +1,8 @@
 // Joining: `muster join` on an empty machine of a run, over the simulated network.
 //
 // Shape    a program of that machine (Cluster::run_program): it asks the token's sponsors one after
-//          the other with gossip::Joiner, as node/cli/cluster/join.cc does, and ends with an answer or with
-//          why there is none. Whoever ends the program interrupts it.
+//          the other with gossip::Joiner, as node/cli/cluster/join.cc does, and ends with an answer
+//          or with why there is none. Whoever ends the program interrupts it.
 #pragma once
 
 #include <functional>

@@ -1,9 +1,10 @@
 // Disk: what a node keeps its state on, with power that can go at any operation and hardware that
 // fails.
 //
-// Shape    a seam: rows in memory (simulation/disk/memory_disk.h), or the production store over files
-//          that fail (simulation/disk/lmdb_disk.h). Only operations between live(true) and live(false),
-//          the node's own, count towards a planned power loss; checkers read in between.
+// Shape    a seam: rows in memory (simulation/disk/memory_disk.h), or the production store over
+//          files that fail (simulation/disk/lmdb_disk.h). Only operations between live(true) and
+//          live(false), the node's own, count towards a planned power loss; checkers read in
+//          between.
 // Laws     a commit that returned is durable, unless the disk lies (set_lying): then a power loss
 //          takes back the commits since, all of them or the later ones.
 // Errors   PowerLoss is thrown out of the operation at which the power goes: whoever drives the

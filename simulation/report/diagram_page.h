@@ -1,8 +1,8 @@
 // DiagramPage: a Diagram as one HTML page that needs nothing but itself.
 //
-// Shape    data as JSON, and a style and a script that draw it (simulation/report/diagram_script.cc). The
-//          script puts text into the page as text alone, and the page forbids itself to load
-//          anything: what people typed stays what they typed.
+// Shape    data as JSON, and a style and a script that draw it
+//          (simulation/report/diagram_script.cc). The script puts text into the page as text alone,
+//          and the page forbids itself to load anything: what people typed stays what they typed.
 #pragma once
 
 #include <string>

@@ -1,8 +1,9 @@
 // Liars: nodes that lie for a while, and the checker of what the others make of that.
 //
 // Shape    a liar is a node like any other. Connections that it makes or takes while a fault "lies"
-//          lasts lead through here, where some of its frames get a lie (simulation/run/lie.h) at their
-//          end. Nobody lies in a run with a roster, whose handshakes say more than a LinkTap does.
+//          lasts lead through here, where some of its frames get a lie (simulation/run/lie.h) at
+//          their end. Nobody lies in a run with a roster, whose handshakes say more than a LinkTap
+//          does.
 // Size     a LinkTap for each such connection, until the run ends.
 // Laws     at the end no store holds anything of a lie, and no honest node's status calls another
 //          honest one a liar, unless a memory was put back or a clock was years ahead.

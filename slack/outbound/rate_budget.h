@@ -1,13 +1,14 @@
 // RateBudget: when a method of Slack's Web API may be called next.
 //
 // Slack limits each method for each workspace, and messages to one a second and channel. One peer
-// of the cluster calls for a workspace (gossip/swim/duty.h); during a split, one on each side: a side
-// that sees k of n peers uses k/n of the budget, so that both together keep to it.
+// of the cluster calls for a workspace (gossip/swim/duty.h); during a split, one on each side: a
+// side that sees k of n peers uses k/n of the budget, so that both together keep to it.
 //
 // Shape    a virtual clock for each (installation, method), as the leaky bucket of ATM's GCRA:
 //          kBurst calls at once, of pins one, then one for each interval.
 // Size     what is free again is forgotten; kHeldMax names at most are kept beyond that.
-// Source   docs.slack.dev/apis/web-api/rate-limits; the tiers of slack/outbound/web_api.h's methods.
+// Source   docs.slack.dev/apis/web-api/rate-limits; the tiers of slack/outbound/web_api.h's
+//          methods.
 #pragma once
 
 #include <chrono>

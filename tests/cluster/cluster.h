@@ -1,7 +1,7 @@
 // Cluster: three real peers in a temporary folder, for tests that send them commands.
 //
-// Shape    node/cli/harness/demo_cluster.h with the few sentences that tests need most. Waiting is always
-//          for an event (equal state hashes), with a deadline that only a hang reaches.
+// Shape    node/cli/harness/demo_cluster.h with the few sentences that tests need most. Waiting is
+//          always for an event (equal state hashes), with a deadline that only a hang reaches.
 // Thread   one; sign() from any.
 #pragma once
 

@@ -1,8 +1,8 @@
 // DemoCluster: a few real peers on loopback, each a process of its own, whose links can be cut.
 //
 // Shape    every peer has a folder (config.json, identity.key, signing-secret, store/, log, output)
-//          and three ports. A peer reaches another through a lane of the relay (node/cli/harness/relay.h);
-//          the peers are plain `muster serve` and know nothing of it.
+//          and three ports. A peer reaches another through a lane of the relay
+//          (node/cli/harness/relay.h); the peers are plain `muster serve` and know nothing of it.
 // Units    peers count from 1.
 // Errors   one sentence; the cluster stays usable, and its destructor leaves no process behind.
 // Thread   one.

@@ -1,10 +1,11 @@
 // Board: the message of a channel that shows everybody its unfinished tasks, with buttons.
 //
-// Shape    a headline, for each task a section and its buttons (slack/incident/model/click.h), and a line
-//          that says how fresh all this is.
+// Shape    a headline, for each task a section and its buttons (slack/incident/model/click.h), and
+//          a line that says how fresh all this is.
 // Size     kBoardTasksMax tasks; how many more there are is said.
-// Laws     inside Slack's limits (slack/outbound/block_limits.h) whatever the tasks hold; boards that show
-//          the same have one hash, whenever they were drawn: tests/slack/incident/view/board_test.cc.
+// Laws     inside Slack's limits (slack/outbound/block_limits.h) whatever the tasks hold; boards
+//          that show the same have one hash, whenever they were drawn:
+//          tests/slack/incident/view/board_test.cc.
 #pragma once
 
 #include <cstddef>

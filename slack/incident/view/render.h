@@ -1,8 +1,8 @@
 // Render: a Decision as the message that its author reads.
 //
-// Laws     the message is inside Slack's limits (slack/outbound/block_limits.h) whatever the tasks hold; no
-//          text of a user's becomes a mention, a link or a broadcast; equal decisions give equal
-//          bytes. tests/slack/incident/view/render_test.cc and its goldens.
+// Laws     the message is inside Slack's limits (slack/outbound/block_limits.h) whatever the tasks
+//          hold; no text of a user's becomes a mention, a link or a broadcast; equal decisions give
+//          equal bytes. tests/slack/incident/view/render_test.cc and its goldens.
 #pragma once
 
 #include "slack/incident/grammar/status_set.h"

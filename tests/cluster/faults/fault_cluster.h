@@ -1,8 +1,8 @@
 // FaultCluster: real `muster serve` processes on this machine, and every fault that it can do them.
 //
 // Shape    each peer has a folder (config.json, identity.key, store/, log, output) and reaches the
-//          others over lanes of tests/cluster/faults/relay.h. What a fault needs and the machine lacks is
-//          said in one word by lacks(); the fault is then never asked for.
+//          others over lanes of tests/cluster/faults/relay.h. What a fault needs and the machine
+//          lacks is said in one word by lacks(); the fault is then never asked for.
 //          The last peer's store lies on a small tmpfs of its own, where one can be mounted; where
 //          none can, a full disk is a disk reserve that is never free, and takes a restart.
 //          Clocks of the peers with even numbers are faked from the start, by nothing, and stepped

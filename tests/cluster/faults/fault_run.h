@@ -20,8 +20,8 @@ class FaultRun {
   explicit FaultRun(FaultPlanOptions options) : FaultRun(options, draw_faults(options)) {}
   FaultRun(FaultPlanOptions options, std::vector<Fault> faults);
 
-  // A sentence for each broken promise (tests/cluster/faults/history.h), and for whatever kept the run
-  // from being judged.
+  // A sentence for each broken promise (tests/cluster/faults/history.h), and for whatever kept the
+  // run from being judged.
   [[nodiscard]] std::vector<std::string> run();
 
   // Everything that somebody needs who looks into what run() returned. Keeps all files.

@@ -1,4 +1,5 @@
-// The promises of tests/cluster/faults/history.h, held against what peers answered and show at the end.
+// The promises of tests/cluster/faults/history.h, held against what peers answered and show at the
+// end.
 //
 // What could have seen what is judged by time alone, and in the peers' favour: a wording may have
 // replaced another only if it was done after the other was first sent. So every complaint is a

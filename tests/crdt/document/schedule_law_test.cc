@@ -1,5 +1,6 @@
-// The laws of every replicated type over random schedules (tests/support/crdt/schedule.h), kLawCases of
-// them each; and again under RapidCheck, which shrinks the script of a schedule that fails.
+// The laws of every replicated type over random schedules (tests/support/crdt/schedule.h),
+// kLawCases of them each; and again under RapidCheck, which shrinks the script of a schedule that
+// fails.
 #include <gtest/gtest.h>
 
 #include "tests/support/case_count.h"

@@ -1,8 +1,9 @@
 // OldRelease: nodes of a run that know version 1 of the wire and nothing later.
 //
-// Shape    stands in the middle of every connection (simulation/cluster/network.h) with the keys of both
-//          ends; what such a node says or hears goes through the codec of tests/support/gossip/frame_v1.h.
-//          REQUIRES a run whose configurations list all nodes: joiners speak in another way.
+// Shape    stands in the middle of every connection (simulation/cluster/network.h) with the keys of
+//          both ends; what such a node says or hears goes through the codec of
+//          tests/support/gossip/frame_v1.h. REQUIRES a run whose configurations list all nodes:
+//          joiners speak in another way.
 #pragma once
 
 #include <map>

@@ -1,9 +1,9 @@
 // ChangeV1: how a peer that knows version 1 of the wire and nothing later reads what is no Cap'n
 // Proto: names, pushes, acknowledgements and comparisons, as text.
 //
-// Shape    written from what crdt/codec/compact_delta.h, crdt/codec/compact_names.h, gossip/protocol/change_wire.h and
-//          gossip/protocol/compare_wire.h say, and shares no code with them: where these change, this does
-//          not. It never changes.
+// Shape    written from what crdt/codec/compact_delta.h, crdt/codec/compact_names.h,
+//          gossip/protocol/change_wire.h and gossip/protocol/compare_wire.h say, and shares no code
+//          with them: where these change, this does not. It never changes.
 // Errors   std::runtime_error where version 1 cannot read it. Bounds are not judged here.
 #pragma once
 

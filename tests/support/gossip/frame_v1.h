@@ -2,8 +2,8 @@
 // one writes them that knows more.
 //
 // Shape    messages of Cap'n Proto are read with the schemas of tests/gossip/recorded/v1, others by
-//          tests/support/gossip/change_v1.h. tests/gossip/later holds the schemas of a release to come:
-//          a field more in every struct of today's, and a message that nobody knows yet.
+//          tests/support/gossip/change_v1.h. tests/gossip/later holds the schemas of a release to
+//          come: a field more in every struct of today's, and a message that nobody knows yet.
 // Errors   std::runtime_error or kj::Exception where version 1 cannot read a frame.
 #pragma once
 
