@@ -28,7 +28,8 @@ json lasting(const std::string& blocks, bool whole) {
 }
 
 // What is wrong with one board; empty where nothing is.
-std::string judge(const ChannelMessage& board, const crdt::Document& document, std::size_t peers) {
+std::string judge(const slack::fake::ChannelMessage& board, const crdt::Document& document,
+                  std::size_t peers) {
   if (!board.pinned) return "has a board that is not pinned";
   slack::incident::Outlook outlook;
   outlook.peers = outlook.seen = peers;
@@ -40,15 +41,15 @@ std::string judge(const ChannelMessage& board, const crdt::Document& document, s
   return "shows " + shown.dump() + " instead of " + wanted.dump();
 }
 
-std::string judge(const std::vector<const ChannelMessage*>& boards, const crdt::Document& document,
-                  const BoardsWanted& wanted) {
+std::string judge(const std::vector<const slack::fake::ChannelMessage*>& boards,
+                  const crdt::Document& document, const BoardsWanted& wanted) {
   const std::size_t tasks = slack::incident::read_tasks(document).tasks.size();
   if (boards.empty()) return tasks == 0 ? "" : "has no board";
   if (boards.size() > 1 && !wanted.channels) {
     return "has " + std::to_string(boards.size()) + " boards";
   }
   std::string wrong;
-  for (const ChannelMessage* board : boards) {
+  for (const slack::fake::ChannelMessage* board : boards) {
     wrong = judge(*board, document, wanted.peers);
     if (wrong.empty()) break;
   }
@@ -66,8 +67,9 @@ std::set<std::string, std::less<>> channels_after_loss(const Plan& plan) {
   return channels;
 }
 
-std::string wrong_board(const SlackWebApi& slack, node::Store& store, const BoardsWanted& wanted) {
-  const std::string prefix = std::string("channel/") + SlackWebApi::kTeam + "/";
+std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& store,
+                        const BoardsWanted& wanted) {
+  const std::string prefix = std::string("channel/") + slack::fake::SlackWebApi::kTeam + "/";
   std::string wrong;
   crdt::Repository repository;
   repository.use(store.begin());
@@ -76,8 +78,8 @@ std::string wrong_board(const SlackWebApi& slack, node::Store& store, const Boar
         if (!wrong.empty() || !key.starts_with(prefix)) return;
         const std::string channel = key.substr(prefix.size());
         if (wanted.channels && !wanted.channels->contains(channel)) return;
-        std::vector<const ChannelMessage*> boards;
-        for (const ChannelMessage& message : slack.messages(channel)) {
+        std::vector<const slack::fake::ChannelMessage*> boards;
+        for (const slack::fake::ChannelMessage& message : slack.messages(channel)) {
           if (!message.metadata.empty()) boards.push_back(&message);
         }
         const std::string found = judge(boards, document, wanted);
@@ -87,9 +89,9 @@ std::string wrong_board(const SlackWebApi& slack, node::Store& store, const Boar
   return read ? wrong : read.error().message;
 }
 
-std::string block_beside(const SlackWebApi& slack, std::string_view channel,
+std::string block_beside(const slack::fake::SlackWebApi& slack, std::string_view channel,
                          std::string_view value) {
-  for (const ChannelMessage& message : slack.messages(channel)) {
+  for (const slack::fake::ChannelMessage& message : slack.messages(channel)) {
     if (message.metadata.empty() || message.blocks.empty()) continue;
     for (const json& block : json::parse(message.blocks)) {
       if (!block.contains("elements")) continue;
@@ -101,16 +103,17 @@ std::string block_beside(const SlackWebApi& slack, std::string_view channel,
   return "";
 }
 
-std::size_t told_alone(const SlackWebApi& slack, std::string_view channel, std::string_view user) {
+std::size_t told_alone(const slack::fake::SlackWebApi& slack, std::string_view channel,
+                       std::string_view user) {
   const auto& messages = slack.messages(channel);
-  return static_cast<std::size_t>(
-      std::count_if(messages.begin(), messages.end(),
-                    [&](const ChannelMessage& message) { return message.seen_by == user; }));
+  return static_cast<std::size_t>(std::count_if(
+      messages.begin(), messages.end(),
+      [&](const slack::fake::ChannelMessage& message) { return message.seen_by == user; }));
 }
 
-std::string posted_twice(const SlackWebApi& slack) {
+std::string posted_twice(const slack::fake::SlackWebApi& slack) {
   std::map<std::string, std::string> seen;  // By metadata: where it was posted.
-  for (const SlackWebApi::Posted& posted : slack.posted()) {
+  for (const slack::fake::SlackWebApi::Posted& posted : slack.posted()) {
     if (posted.metadata.empty()) continue;
     const std::string where = posted.channel + " at " + posted.ts;
     const auto [first, fresh] = seen.emplace(posted.metadata, where);

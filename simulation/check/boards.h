@@ -25,18 +25,18 @@ struct BoardsWanted {
 
 // The first channel whose board is not the one that its document asks for, and how; empty where all
 // are right. REQUIRES no open transaction.
-[[nodiscard]] std::string wrong_board(const SlackWebApi& slack, node::Store& store,
+[[nodiscard]] std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& store,
                                       const BoardsWanted& wanted);
 
 // The id of the block in which the channel's board has a button that says `value`; empty where it
 // has none.
-[[nodiscard]] std::string block_beside(const SlackWebApi& slack, std::string_view channel,
-                                       std::string_view value);
+[[nodiscard]] std::string block_beside(const slack::fake::SlackWebApi& slack,
+                                       std::string_view channel, std::string_view value);
 // How many messages of the channel only this person sees.
-[[nodiscard]] std::size_t told_alone(const SlackWebApi& slack, std::string_view channel,
-                                     std::string_view user);
+[[nodiscard]] std::size_t told_alone(const slack::fake::SlackWebApi& slack,
+                                     std::string_view channel, std::string_view user);
 
 // A message that was posted twice for one cause; empty where none was.
-[[nodiscard]] std::string posted_twice(const SlackWebApi& slack);
+[[nodiscard]] std::string posted_twice(const slack::fake::SlackWebApi& slack);
 
 }  // namespace simulation

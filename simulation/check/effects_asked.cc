@@ -25,7 +25,7 @@ class Asker {
   void ask(const Silent&) {}
 
   void ask(const Add& add) {
-    const std::string id = task_id(SlackWorkspace::request_id(command_.trigger));
+    const std::string id = task_id(slack::fake::SlackWorkspace::request_id(command_.trigger));
     asked_.push_back({core_path(id), ""});
     asked_.push_back({text_path(id), add.text});
     if (add.status) status(*add.status, status_path(id));

@@ -6,9 +6,11 @@ namespace simulation {
 
 History::History(const Plan& plan, const Details& details) {
   for (std::size_t command = 0; command < plan.commands.size(); ++command) {
-    const auto found = details.find(SlackWorkspace::request_id(plan.commands[command].trigger));
+    const auto found =
+        details.find(slack::fake::SlackWorkspace::request_id(plan.commands[command].trigger));
     if (found == details.end()) continue;
-    const std::string key = SlackWorkspace::document_key(plan.commands[command].channel);
+    const std::string key =
+        slack::fake::SlackWorkspace::document_key(plan.commands[command].channel);
     for (const slack::incident::Detail& detail : found->second) {
       for (const slack::incident::FieldChange& change : detail.changes) {
         auto& [writer, olds] = values_[key][change.dot];

@@ -47,7 +47,7 @@ Oracle::Oracle(const Plan& plan, Coverage& coverage, Verdict& verdict)
   std::set<std::string> texts;
   for (std::size_t i = 0; i < plan.commands.size(); ++i) {
     const Command& command = plan.commands[i];
-    by_request_.emplace(SlackWorkspace::request_id(command.trigger), i);
+    by_request_.emplace(slack::fake::SlackWorkspace::request_id(command.trigger), i);
     for (const FieldAsked& field : effects_asked(command)) {
       if (!field.path_end.ends_with("/text")) continue;
       const bool fresh = texts.insert(field.value).second;
@@ -66,7 +66,7 @@ void Oracle::fail(Time at, std::string property, std::string detail) {
 Oracle::Promise Oracle::sent(std::size_t index, NodeIndex node, std::uint64_t incarnation,
                              std::int64_t signed_second) {
   const Command& command = plan_.commands[index];
-  auto& stamps = stamps_[SlackWorkspace::request_id(command.trigger)];
+  auto& stamps = stamps_[slack::fake::SlackWorkspace::request_id(command.trigger)];
   const bool first = stamps.empty();
   stamps.insert(signed_second);
   ShownTasks& shown = shown_[{node, command.channel}];
@@ -106,12 +106,13 @@ void Oracle::answered(Time at, std::size_t index, NodeIndex node, std::uint64_t 
   if (same_life && shown.incarnation == incarnation && known) {
     shown.tasks_max = std::max(shown.tasks_max, *known);
   }
-  const bool changed =
-      command.looked ? kept.here : SlackWorkspace::judge(200, body) == Answer::kChanged;
+  const bool changed = command.looked ? kept.here
+                                      : slack::fake::SlackWorkspace::judge(200, body) ==
+                                            slack::fake::Answer::kChanged;
   if (!changed) return;
   compare_answers(index, node, incarnation, body);
   const bool first = acknowledged_.try_emplace(index, at, node).second;
-  const auto label = SlackWorkspace::added_label(body);
+  const auto label = slack::fake::SlackWorkspace::added_label(body);
   if (same_life) check_answer(at, index, node, promise, kept);
   if (label && labels_.try_emplace(index, *label).second) {
     if (const auto number = number_in(*label)) ++numbered_[{command.channel, *number}];

@@ -44,12 +44,13 @@ void Oracle::check_converged(Time at, const StoreView& core, const Shown& shown,
 void Oracle::check_tasks_kept(Time at, const StoreView& core, const std::vector<StoreView>& rest) {
   for (const auto& [index, label] : labels_) {
     const Command& command = plan_.commands[index];
-    const crdt::RequestId request = SlackWorkspace::request_id(command.trigger);
+    const crdt::RequestId request = slack::fake::SlackWorkspace::request_id(command.trigger);
     if (excused_.contains(request) || is_forgotten(index)) continue;
     const std::string path = slack::incident::core_path(slack::incident::task_id(request));
     const auto holds = [&](const StoreView& view) {
       if (!view.damage.empty()) return true;  // Nobody can tell.
-      const auto found = view.documents.find(SlackWorkspace::document_key(command.channel));
+      const auto found =
+          view.documents.find(slack::fake::SlackWorkspace::document_key(command.channel));
       return found != view.documents.end() && found->second.leaves.contains(path);
     };
     if (holds(core) || std::any_of(rest.begin(), rest.end(), holds)) continue;
@@ -63,9 +64,10 @@ void Oracle::check_labels(Time at, const StoreView& core, const std::vector<Stor
   if (any_loss_) return;
   for (const auto& [index, label] : labels_) {
     if (is_forgotten(index)) continue;
-    const std::string id =
-        slack::incident::task_id(SlackWorkspace::request_id(plan_.commands[index].trigger));
-    const std::string key = SlackWorkspace::document_key(plan_.commands[index].channel);
+    const std::string id = slack::incident::task_id(
+        slack::fake::SlackWorkspace::request_id(plan_.commands[index].trigger));
+    const std::string key =
+        slack::fake::SlackWorkspace::document_key(plan_.commands[index].channel);
     const auto means = [&, &shown = label](const StoreView& view) {
       const auto document = view.documents.find(key);
       return document != view.documents.end() && bears(document->second, id, shown);
@@ -97,7 +99,7 @@ void Oracle::check_acknowledged(Time at, const StoreView& core, const History::D
   for (const auto& [index, answer] : acknowledged_) {
     if (is_forgotten(index)) continue;
     const Command& command = plan_.commands[index];
-    const crdt::RequestId request = SlackWorkspace::request_id(command.trigger);
+    const crdt::RequestId request = slack::fake::SlackWorkspace::request_id(command.trigger);
     const bool excused = excused_.contains(request) || behind.contains(request);
     if (!told.contains(request)) {
       if (excused) continue;
@@ -143,7 +145,7 @@ void Oracle::check_effect(Time at, std::size_t index, const std::vector<Detail>&
 void Oracle::check_all_done(Time at, std::size_t index, const std::vector<Detail>& details,
                             const Said& said) {
   const Command& command = plan_.commands[index];
-  const std::string key = SlackWorkspace::document_key(command.channel);
+  const std::string key = slack::fake::SlackWorkspace::document_key(command.channel);
   std::set<std::string, std::less<>> written;
   std::set<std::string> tasks;
   for (const Detail& detail : details) {
@@ -171,7 +173,7 @@ void Oracle::check_all_done(Time at, std::size_t index, const std::vector<Detail
 void Oracle::check_presses(Time at, const History::Details& details) {
   for (const auto& [index, seen] : pressed_) {
     const Command& command = plan_.commands[index];
-    const auto found = details.find(SlackWorkspace::request_id(command.trigger));
+    const auto found = details.find(slack::fake::SlackWorkspace::request_id(command.trigger));
     if (found == details.end() || is_forgotten(index)) continue;
     const auto was_shown = [&known = seen.status](const slack::incident::OldValue& old_value) {
       return std::find(known.begin(), known.end(), old_value.dot) != known.end();
@@ -249,7 +251,7 @@ void Oracle::check_history(Time at, const History& history) {
     fail(at, "nothing is done twice", words_of(plan_.commands[*twice]) + " has seen itself");
   }
   const auto stamps = [&](std::size_t command) -> const std::set<std::int64_t>& {
-    return stamps_[SlackWorkspace::request_id(plan_.commands[command].trigger)];
+    return stamps_[slack::fake::SlackWorkspace::request_id(plan_.commands[command].trigger)];
   };
   for (const auto& [late, early] : history.replacements()) {
     if (is_forgotten(late)) continue;

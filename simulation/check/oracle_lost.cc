@@ -38,8 +38,8 @@ void Oracle::lost(const StoreView& node, const std::vector<Outline>& others) {
 void Oracle::lost_tasks(const StoreView& node, const std::vector<Outline>& others) {
   for (const auto& [index, label] : labels_) {
     const Command& command = plan_.commands[index];
-    const std::string key = SlackWorkspace::document_key(command.channel);
-    const crdt::RequestId request = SlackWorkspace::request_id(command.trigger);
+    const std::string key = slack::fake::SlackWorkspace::document_key(command.channel);
+    const crdt::RequestId request = slack::fake::SlackWorkspace::request_id(command.trigger);
     const auto document = node.documents.find(key);
     if (document == node.documents.end()) continue;
     const auto core =
@@ -136,7 +136,7 @@ void Oracle::healed(const StoreView& core, const History::Details& details) {
 std::optional<std::string> Oracle::document_of(const crdt::RequestId& request) const {
   const auto command = by_request_.find(request);
   if (command == by_request_.end()) return std::nullopt;
-  return SlackWorkspace::document_key(plan_.commands[command->second].channel);
+  return slack::fake::SlackWorkspace::document_key(plan_.commands[command->second].channel);
 }
 
 void Oracle::each_change(const crdt::RequestId& request, const std::vector<Detail>& details,

@@ -85,7 +85,7 @@ void ApiNetwork::call(NodeIndex from, std::uint64_t mind, node::ApiCall call, On
 
 void ApiNetwork::arrive(const node::ApiCall& call, Fate fate, Duration back,
                         const OnAnswer& on_answer) {
-  WebReply reply;
+  slack::fake::WebReply reply;
   switch (fate) {
     case Fate::kLimited: {
       coverage_.reach(Mark::kCallLimited);
@@ -115,11 +115,11 @@ void ApiNetwork::arrive(const node::ApiCall& call, Fate fate, Duration back,
   });
 }
 
-WebReply ApiNetwork::perform(const node::ApiCall& call) {
+slack::fake::WebReply ApiNetwork::perform(const node::ApiCall& call) {
   slack::ApiBody body = slack::api_body(call.method, call.body);
-  WebReply reply = slack_.call(kRunBegins + scheduler_.now(),
-                               {std::string(call.method), std::string("Bearer ") + kToken,
-                                std::string(body.content_type), std::move(body.bytes)});
+  slack::fake::WebReply reply = slack_.call(
+      kRunBegins + scheduler_.now(), {std::string(call.method), std::string("Bearer ") + kToken,
+                                      std::string(body.content_type), std::move(body.bytes)});
   if (reply.status == 429) ++limits_met_;
   return reply;
 }

@@ -43,7 +43,7 @@ class ApiNetwork {
   // `mind` tells what the node knows now from what it knew before it was started anew.
   void call(NodeIndex from, std::uint64_t mind, node::ApiCall call, OnAnswer on_answer);
 
-  [[nodiscard]] SlackWebApi& slack() { return slack_; }
+  [[nodiscard]] slack::fake::SlackWebApi& slack() { return slack_; }
   [[nodiscard]] SlackWeather& weather(NodeIndex node) { return weather_[node]; }
   void clear_weather();
 
@@ -63,11 +63,11 @@ class ApiNetwork {
   // What Slack limits: a method, or messages in a channel.
   using Limited = std::tuple<NodeIndex, std::uint64_t, std::string>;
   [[nodiscard]] static std::string limited_by(const node::ApiCall& call);
-  [[nodiscard]] WebReply perform(const node::ApiCall& call);
+  [[nodiscard]] slack::fake::WebReply perform(const node::ApiCall& call);
 
   Scheduler& scheduler_;
   Coverage& coverage_;
-  SlackWebApi slack_{kToken};
+  slack::fake::SlackWebApi slack_{kToken};
   std::vector<SlackWeather> weather_;
   std::vector<Dice> dice_;
   std::uint64_t calls_ = 0;

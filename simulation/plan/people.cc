@@ -95,7 +95,7 @@ class People {
     // The load balancer hashes by channel, unless it has a reason not to.
     const NodeIndex home = std::stoull(channel.substr(1)) % options_.nodes;
     const NodeIndex first = dice_.chance(1, 2) ? dice_.below(options_.nodes) : home;
-    for (std::size_t i = 0; i < kAttemptsMax; ++i) {
+    for (std::size_t i = 0; i < slack::fake::kAttemptsMax; ++i) {
       const NodeIndex node = (first + i + (i > 0 ? dice_.below(2) : 0)) % options_.nodes;
       command.attempts.push_back({0us, node, i > 0 && resigned()});
     }

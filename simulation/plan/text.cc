@@ -202,7 +202,8 @@ crdt::Result<void> parse_command(Time at, std::string_view line, bool pressed, P
                 "channel", command.channel);
   }
   if (command.attempts.empty()) in.complain("names no node", "to", "");
-  if (command.attempts.size() > kAttemptsMax) in.complain("names more than four nodes", "to", "");
+  if (command.attempts.size() > slack::fake::kAttemptsMax)
+    in.complain("names more than four nodes", "to", "");
   if (!triggers.insert(command.trigger).second) {
     in.complain("is another command's, too: Slack names each once", "trigger",
                 std::to_string(command.trigger));

@@ -215,7 +215,7 @@ void Operators::inspect(const std::vector<NodeIndex>& nodes) {
 void Operators::forget(std::size_t order) {
   const std::string& channel = plan_.orders[order].about;
   hooks_.on_forget(channel);
-  const std::string key = SlackWorkspace::document_key(channel);
+  const std::string key = slack::fake::SlackWorkspace::document_key(channel);
   const json body{{"channel", key.substr(key.find('/') + 1)}};
   ask(peer_for(order), {"POST", "/forget", body}, [this, order](const Answer& answer) {
     if (refused_for_now(answer)) return again(order, answer.trouble());

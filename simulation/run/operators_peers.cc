@@ -24,7 +24,7 @@ gossip::Member member_in(const json& row, RosterState state) {
 }
 
 constexpr Duration kHeardWithin = 2s;  // Where nothing is in the way.
-constexpr Duration kAnsweredWithin = kAnswerMax + 1s;
+constexpr Duration kAnsweredWithin = slack::fake::kAnswerMax + 1s;
 
 // The asked peer has all that the log of `row`'s peer holds, as `muster peers remove` wants it.
 bool has_all(const json& row) {

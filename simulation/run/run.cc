@@ -235,7 +235,7 @@ class Runner {
     const bool known = wanted.channels ? !wanted.channels->empty() && nemesis_.damaged().empty()
                                        : nothing_lost() && operators_.forced_out().empty();
     if (far || !known) return rest();
-    const SlackWebApi& slack = cluster_.api().slack();
+    const slack::fake::SlackWebApi& slack = cluster_.api().slack();
     const Time begin = scheduler_.now();
     const auto wrong = [&] { return wrong_board(slack, cluster_.store(core().front()), wanted); };
     for (std::string found = wrong(); good() && !found.empty(); found = wrong()) {

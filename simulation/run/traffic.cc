@@ -75,11 +75,12 @@ void Traffic::look_at_board(std::size_t index) {
 void Traffic::sign_at_first(std::size_t index) {
   if (impossible(index)) return;
   coverage_.reach(Mark::kDeliveredLate);
-  SignedRequest unused;
+  slack::fake::SignedRequest unused;
   static_cast<void>(sign(index, false, unused));
 }
 
-const SignedRequest& Traffic::sign(std::size_t index, bool anew, SignedRequest& fresh) {
+const slack::fake::SignedRequest& Traffic::sign(std::size_t index, bool anew,
+                                                slack::fake::SignedRequest& fresh) {
   const Command& command = plan_.commands[index];
   const crdt::WallTime now = kRunBegins + scheduler_.now();
   const auto make = [&] {
@@ -103,10 +104,10 @@ void Traffic::deliver(std::size_t index, std::optional<std::size_t> attempt,
     --open_;
     return;
   }
-  SignedRequest fresh;
+  slack::fake::SignedRequest fresh;
   // What was signed long ago is refused: Slack signs a retry after five minutes anew.
-  const bool late = attempt && *attempt + 1 == kAttemptsMax;
-  const SignedRequest& signature = sign(index, delivery.resigned || late, fresh);
+  const bool late = attempt && *attempt + 1 == slack::fake::kAttemptsMax;
+  const slack::fake::SignedRequest& signature = sign(index, delivery.resigned || late, fresh);
   node::HttpRequest request;
   request.method = "POST";
   request.target = pressed(index) ? slack::kInteractionsPath : slack::kCommandsPath;
@@ -127,7 +128,7 @@ void Traffic::deliver(std::size_t index, std::optional<std::size_t> attempt,
   const auto give_up = [this, trial, index, attempt] {
     if (!std::exchange(trial->over, true)) failed(index, attempt);
   };
-  scheduler_.after(kAnswerMax, give_up);
+  scheduler_.after(slack::fake::kAnswerMax, give_up);
   cluster_.request(node, std::move(request),
                    [this, trial, give_up, index, attempt, node](const auto& reply) {
                      if (!reply) return give_up();
@@ -144,14 +145,15 @@ void Traffic::observe(const node::HttpReply& reply) {
   if (has("cannot store changes at the moment")) coverage_.reach(Mark::kReadOnlyAnswer);
   if (has("tasks are numbered")) coverage_.reach(Mark::kTaskAsked);
   if (has(" had several values")) coverage_.reach(Mark::kConflictShown);
-  const auto label = SlackWorkspace::added_label(reply.body);
+  const auto label = slack::fake::SlackWorkspace::added_label(reply.body);
   if (label && !label->empty() && label->back() >= 'a') coverage_.reach(Mark::kLetteredTask);
 }
 
 void Traffic::on_answer(std::size_t index, std::optional<std::size_t> attempt, NodeIndex node,
                         const Try& trial, const node::HttpReply& reply) {
   observe(reply);
-  if (SlackWorkspace::judge(reply.status, reply.body) == Answer::kRefused) {
+  if (slack::fake::SlackWorkspace::judge(reply.status, reply.body) ==
+      slack::fake::Answer::kRefused) {
     coverage_.reach(Mark::kAnswerRefused);
     return failed(index, attempt);
   }
@@ -195,8 +197,9 @@ void Traffic::watch_word(std::size_t index, NodeIndex node, std::size_t told) {
 std::set<crdt::Dot> Traffic::contested(std::size_t index, NodeIndex node, crdt::WallTime asked) {
   if (!cluster_.running(node) || pressed(index)) return {};
   const Command& command = plan_.commands[index];
-  return contested_status(cluster_.store(node), SlackWorkspace::document_key(command.channel),
-                          command.text, asked);
+  return contested_status(cluster_.store(node),
+                          slack::fake::SlackWorkspace::document_key(command.channel), command.text,
+                          asked);
 }
 
 // In calm a peer that was told of a change too early for it asks for what is missing, and has both
@@ -216,8 +219,8 @@ void Traffic::watch_spread(std::size_t index, NodeIndex node, crdt::WallTime ask
 // Whether the node's store has what becomes of the command there at once.
 bool Traffic::holds(NodeIndex node, std::size_t index, crdt::WallTime asked) {
   const Command& command = plan_.commands[index];
-  const std::string document = SlackWorkspace::document_key(command.channel);
-  const crdt::RequestId request = SlackWorkspace::request_id(command.trigger);
+  const std::string document = slack::fake::SlackWorkspace::document_key(command.channel);
+  const crdt::RequestId request = slack::fake::SlackWorkspace::request_id(command.trigger);
   const crdt::Bytes key = node::timeline_record(document, asked, request, "").key;
   try {
     return holds_record(cluster_.store(node), key);
@@ -248,7 +251,8 @@ bool Traffic::ambiguous(std::size_t index, NodeIndex node) {
   if (pressed(index)) return false;  // It is about the very task that it stood beside.
   const auto number = oracle_.shared_number(index);
   if (!number || !cluster_.running(node)) return false;
-  const std::string document = SlackWorkspace::document_key(plan_.commands[index].channel);
+  const std::string document =
+      slack::fake::SlackWorkspace::document_key(plan_.commands[index].channel);
   if (tasks_numbered(cluster_.store(node), document, *number) < 2) return false;
   coverage_.reach(Mark::kSharedNumberMeant);
   return true;
@@ -266,7 +270,8 @@ void Traffic::failed(std::size_t index, std::optional<std::size_t> attempt) {
   coverage_.reach(Mark::kCommandRetried);
   const Duration longest = delivered_within(plan_.options) - 1min;
   const Duration pause =
-      hurried_ ? kRedispatch : std::clamp<Duration>(pause_before(next), kRedispatch, longest);
+      hurried_ ? kRedispatch
+               : std::clamp<Duration>(slack::fake::pause_before(next), kRedispatch, longest);
   paused_[index] = next;
   scheduler_.after(pause, [this, index, next] {
     const auto found = paused_.find(index);

@@ -67,7 +67,8 @@ class Traffic {
   void look_at_board(std::size_t command);
   [[nodiscard]] std::size_t told_alone(std::size_t command) const;
   void watch_word(std::size_t command, NodeIndex node, std::size_t told);
-  [[nodiscard]] const SignedRequest& sign(std::size_t command, bool anew, SignedRequest& fresh);
+  [[nodiscard]] const slack::fake::SignedRequest& sign(std::size_t command, bool anew,
+                                                       slack::fake::SignedRequest& fresh);
 
   const Plan& plan_;
   Cluster& cluster_;
@@ -76,10 +77,10 @@ class Traffic {
   Oracle& oracle_;
   std::function<bool()> calm_;  // Nothing is broken, and nobody is busy with what was.
   bool prompt_;  // Links are fast, and third peers' offers late enough to hide nothing.
-  SlackWorkspace slack_;
-  std::map<std::size_t, std::string> beside_;    // What stood beside the buttons, by command.
-  std::map<std::size_t, SignedRequest> signed_;  // First deliveries, by command.
-  std::map<std::size_t, std::size_t> paused_;    // Command to the attempt that waits.
+  slack::fake::SlackWorkspace slack_;
+  std::map<std::size_t, std::string> beside_;  // What stood beside the buttons, by command.
+  std::map<std::size_t, slack::fake::SignedRequest> signed_;  // First deliveries, by command.
+  std::map<std::size_t, std::size_t> paused_;                 // Command to the attempt that waits.
   std::uint64_t open_ = 0;
   std::uint64_t answered_ = 0;
   std::uint64_t unanswered_ = 0;

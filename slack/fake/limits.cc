@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-namespace simulation {
+namespace slack::fake {
 namespace {
 
 constexpr int kTier2 = 20;
@@ -49,4 +49,4 @@ std::chrono::seconds SlackLimits::take(crdt::WallTime now, std::string_view meth
   return std::chrono::seconds(0);
 }
 
-}  // namespace simulation
+}  // namespace slack::fake

@@ -13,7 +13,7 @@
 
 #include "crdt/base/instant.h"
 
-namespace simulation {
+namespace slack::fake {
 
 class SlackLimits {
  public:
@@ -30,4 +30,4 @@ class SlackLimits {
   std::map<std::string, crdt::WallTime, std::less<>> spent_until_;
 };
 
-}  // namespace simulation
+}  // namespace slack::fake

@@ -11,7 +11,7 @@
 #include "slack/text/form.h"
 #include "slack/text/json_reader.h"
 
-namespace simulation {
+namespace slack::fake {
 namespace {
 
 using nlohmann::json;
@@ -257,4 +257,4 @@ std::string SlackWebApi::next_ts(crdt::WallTime now) {
   return text;
 }
 
-}  // namespace simulation
+}  // namespace slack::fake

@@ -19,7 +19,7 @@
 #include "crdt/base/instant.h"
 #include "slack/fake/limits.h"
 
-namespace simulation {
+namespace slack::fake {
 
 struct WebCall {
   std::string method;         // "chat.postMessage"
@@ -96,4 +96,4 @@ class SlackWebApi {
   std::int64_t last_ts_us_ = 0;
 };
 
-}  // namespace simulation
+}  // namespace slack::fake

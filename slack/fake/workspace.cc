@@ -6,7 +6,7 @@
 
 #include "slack/text/form.h"
 
-namespace simulation {
+namespace slack::fake {
 namespace {
 
 constexpr std::string_view kApp = "A1";
@@ -81,4 +81,4 @@ std::optional<std::string> SlackWorkspace::added_label(std::string_view body) {
   return std::string(rest.substr(0, rest.find('*')));
 }
 
-}  // namespace simulation
+}  // namespace slack::fake

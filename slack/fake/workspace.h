@@ -16,7 +16,7 @@
 #include "crdt/base/request_id.h"
 #include "slack/inbound/signature.h"
 
-namespace simulation {
+namespace slack::fake {
 
 // When Slack tries again after a delivery failed, and how often: at once, after a minute, after
 // five more.
@@ -68,4 +68,4 @@ class SlackWorkspace {
   slack::Verifier signer_;
 };
 
-}  // namespace simulation
+}  // namespace slack::fake

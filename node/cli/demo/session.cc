@@ -26,7 +26,7 @@ std::string framed(std::string_view text, const TextStyle& style) {
 }
 
 // Its head says who wrote it, and who sees it.
-std::string draw(const simulation::ChannelMessage& message, const TextStyle& style) {
+std::string draw(const slack::fake::ChannelMessage& message, const TextStyle& style) {
   nlohmann::json body{{"text", message.text}};
   if (!message.blocks.empty()) body["blocks"] = nlohmann::json::parse(message.blocks);
   const auto name = style.names.find(message.user);

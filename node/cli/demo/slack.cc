@@ -21,7 +21,7 @@ namespace asio = boost::asio;
 
 constexpr std::string_view kFolder = "/api/";
 
-std::string text_of(const simulation::WebReply& reply) {
+std::string text_of(const slack::fake::WebReply& reply) {
   std::string text = "HTTP/1.1 " + std::to_string(reply.status) + " ";
   text.append(reason_of(reply.status)).append("\r\nContent-Type: application/json; charset=utf-8");
   if (reply.retry_after.count() > 0) {
@@ -34,7 +34,7 @@ std::string text_of(const simulation::WebReply& reply) {
 // One peer's connection: a request, its answer, the next request. It lives in its handlers.
 class Caller : public std::enable_shared_from_this<Caller> {
  public:
-  Caller(TcpSocket socket, simulation::SlackWebApi& api)
+  Caller(TcpSocket socket, slack::fake::SlackWebApi& api)
       : socket_(std::move(socket)), api_(api), parser_(DemoSlack::kBodyBytesMax) {}
 
   void read() {
@@ -71,7 +71,7 @@ class Caller : public std::enable_shared_from_this<Caller> {
   }
 
   TcpSocket socket_;
-  simulation::SlackWebApi& api_;
+  slack::fake::SlackWebApi& api_;
   HttpParser parser_;
   std::array<char, 16 << 10> chunk_{};
   std::string in_;
@@ -101,8 +101,8 @@ class DemoSlack::Impl {
 
   [[nodiscard]] const std::string& address() const { return address_; }
 
-  [[nodiscard]] std::vector<simulation::ChannelMessage> messages(const std::string& channel) {
-    std::promise<std::vector<simulation::ChannelMessage>> seen;
+  [[nodiscard]] std::vector<slack::fake::ChannelMessage> messages(const std::string& channel) {
+    std::promise<std::vector<slack::fake::ChannelMessage>> seen;
     asio::post(io_, [&] { seen.set_value(api_.messages(channel)); });
     return seen.get_future().get();
   }
@@ -116,7 +116,7 @@ class DemoSlack::Impl {
     });
   }
 
-  simulation::SlackWebApi api_{kDemoToken};
+  slack::fake::SlackWebApi api_{kDemoToken};
   asio::io_context io_{1};
   TcpAcceptor acceptor_;
   std::string address_;
@@ -134,7 +134,7 @@ DemoSlack::~DemoSlack() = default;
 
 std::string DemoSlack::url() const { return "http://" + impl_->address() + std::string(kFolder); }
 
-std::vector<simulation::ChannelMessage> DemoSlack::messages(const std::string& channel) const {
+std::vector<slack::fake::ChannelMessage> DemoSlack::messages(const std::string& channel) const {
   return impl_->messages(channel);
 }
 

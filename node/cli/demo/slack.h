@@ -31,7 +31,7 @@ class DemoSlack {
   [[nodiscard]] std::string url() const;  // "http://127.0.0.1:40117/api/"
 
   // What people see in a channel, oldest first.
-  [[nodiscard]] std::vector<simulation::ChannelMessage> messages(const std::string& channel) const;
+  [[nodiscard]] std::vector<slack::fake::ChannelMessage> messages(const std::string& channel) const;
 
  private:
   class Impl;

@@ -32,7 +32,8 @@ class ArchiveTest : public testing::Test {
   }
 
   static crdt::Record record(crdt::WallTime made) {
-    return node::timeline_record("channel/T1/C1", made, SlackWorkspace::request_id(1), "entry");
+    return node::timeline_record("channel/T1/C1", made, slack::fake::SlackWorkspace::request_id(1),
+                                 "entry");
   }
 
   static Archive::Batch put(const crdt::Record& record) {

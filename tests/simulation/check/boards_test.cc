@@ -7,7 +7,7 @@
 
 namespace {
 
-using simulation::SlackWebApi;
+using slack::fake::SlackWebApi;
 
 const crdt::WallTime kNow{std::chrono::seconds(1'790'000'000)};
 

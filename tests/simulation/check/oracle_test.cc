@@ -43,7 +43,7 @@ class OracleTest : public testing::Test {
 
   static std::string task() { return "t/" + slack::incident::task_id(request(0)); }
   static crdt::RequestId request(std::size_t command) {
-    return SlackWorkspace::request_id(command + 1);
+    return slack::fake::SlackWorkspace::request_id(command + 1);
   }
 
   static FieldChange change(const std::string& path, std::uint64_t counter,
@@ -56,7 +56,7 @@ class OracleTest : public testing::Test {
 
   void put(crdt::ReplicaId by, std::uint64_t counter, const std::string& path,
            const std::string& value) {
-    DocumentView& document = store_.documents[SlackWorkspace::document_key("C1")];
+    DocumentView& document = store_.documents[slack::fake::SlackWorkspace::document_key("C1")];
     document.leaves[path].push_back({path, {by, counter}, {}, {}, value});
     document.context.advance(by, std::max(counter, document.context.of(by)));
   }
@@ -219,7 +219,7 @@ TEST_F(OracleTest, SeesALateRequestThatReplacedALaterOne) {
 }
 
 TEST_F(OracleTest, SeesHalfATask) {
-  store_.documents[SlackWorkspace::document_key("C1")].leaves.erase(task() + "/core");
+  store_.documents[slack::fake::SlackWorkspace::document_key("C1")].leaves.erase(task() + "/core");
   EXPECT_EQ(property(), "no half task");
 }
 
@@ -247,13 +247,13 @@ TEST_F(OracleTest, SeesTwoTimelineRecordsOfARequestThatWasSignedOnce) {
 
 TEST_F(OracleTest, SeesOneDotWithTwoMeanings) {
   EXPECT_EQ(property(), "");
-  DocumentView& document = store_.documents[SlackWorkspace::document_key("C1")];
+  DocumentView& document = store_.documents[slack::fake::SlackWorkspace::document_key("C1")];
   document.leaves[task() + "/text"].front().value = "another";
   EXPECT_EQ(property(), "every dot is unique");
 }
 
 TEST_F(OracleTest, SeesAVectorWithMoreEntriesThanThereWereReplicas) {
-  DocumentView& document = store_.documents[SlackWorkspace::document_key("C1")];
+  DocumentView& document = store_.documents[slack::fake::SlackWorkspace::document_key("C1")];
   document.context.advance(kB, 1);
   document.context.advance({3}, 1);
   EXPECT_EQ(property(), "a vector has at most an entry for each Replica");
@@ -379,7 +379,7 @@ TEST_F(OracleTest, SeesALateRetryThatHidesWhatSawTheOriginal) {
   put(kA, 4, task() + "/status", "green");
   crdt::Leaf& green = store_.documents.begin()->second.leaves.at(task() + "/status").back();
   green.stamp.request = request(2);
-  const std::string key = SlackWorkspace::document_key("C1");
+  const std::string key = slack::fake::SlackWorkspace::document_key("C1");
   shown_[{key, task() + "/status"}] = {kA, 4};
   EXPECT_EQ(property(), "");
   shown_[{key, task() + "/status"}] = {kB, 1};
@@ -395,7 +395,7 @@ TEST_F(OracleTest, ForgivesALateRetryOfWhatIsAskedForStill) {
   put(kB, 1, task() + "/status", "red");
   put(kA, 4, task() + "/status", "red");
   store_.documents.begin()->second.leaves.at(task() + "/status").back().stamp.request = request(3);
-  shown_[{SlackWorkspace::document_key("C1"), task() + "/status"}] = {kB, 1};
+  shown_[{slack::fake::SlackWorkspace::document_key("C1"), task() + "/status"}] = {kB, 1};
   EXPECT_EQ(property(), "");
 }
 

@@ -52,13 +52,14 @@ class ThreeNodes : public testing::Test {
   Trace trace_;
   Coverage coverage_;
   std::optional<Cluster> cluster_;
-  SlackWorkspace slack_{kSigningSecret};
+  slack::fake::SlackWorkspace slack_{kSigningSecret};
   std::uint64_t triggers_ = 0;
 };
 
 TEST_F(ThreeNodes, LinkAndShareWhatOneIsTold) {
   EXPECT_TRUE(cluster_->network().linked(0, 1));
-  EXPECT_EQ(SlackWorkspace::judge(200, ask(0, "add disk full")), Answer::kChanged);
+  EXPECT_EQ(slack::fake::SlackWorkspace::judge(200, ask(0, "add disk full")),
+            slack::fake::Answer::kChanged);
   for (NodeIndex node = 0; node < 3; ++node) EXPECT_EQ(documents(node), 1u);
 }
 
@@ -111,7 +112,8 @@ TEST_F(ThreeNodes, AnEmptyDiskIsFilledByTheOthers) {
 
 TEST_F(ThreeNodes, AClockTenYearsAheadRefusesWhatSlackSignsAndHarmsNobody) {
   cluster_->clock(0).jump(std::chrono::hours(24 * 3653));
-  EXPECT_EQ(SlackWorkspace::judge(401, ask(0, "add disk full")), Answer::kRefused);
+  EXPECT_EQ(slack::fake::SlackWorkspace::judge(401, ask(0, "add disk full")),
+            slack::fake::Answer::kRefused);
   EXPECT_EQ(documents(0), 0u);
   ask(1, "add disk full");
   EXPECT_EQ(documents(0), 1u);

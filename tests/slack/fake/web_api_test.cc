@@ -10,9 +10,9 @@
 namespace {
 
 using nlohmann::json;
-using simulation::SlackLimits;
-using simulation::SlackWebApi;
-using simulation::WebReply;
+using slack::fake::SlackLimits;
+using slack::fake::SlackWebApi;
+using slack::fake::WebReply;
 using std::chrono::seconds;
 using testing::HasSubstr;
 
@@ -58,7 +58,7 @@ TEST_F(SlackWebApiTest, ShowsWhatWasPostedChangedAndPinned) {
   EXPECT_EQ(call("pins.add", {{"channel", "C1"}, {"timestamp", ts}})["ok"], true);
   EXPECT_EQ(call("pins.add", {{"channel", "C1"}, {"timestamp", ts}})["error"], "already_pinned");
   ASSERT_EQ(api_.messages("C1").size(), 1u);
-  const simulation::ChannelMessage& board = api_.messages("C1").front();
+  const slack::fake::ChannelMessage& board = api_.messages("C1").front();
   EXPECT_EQ(board.text, "second");
   EXPECT_THAT(board.blocks, HasSubstr("*second*"));
   EXPECT_TRUE(board.pinned);

@@ -6,8 +6,8 @@
 
 namespace {
 
-using simulation::Answer;
-using simulation::SlackWorkspace;
+using slack::fake::Answer;
+using slack::fake::SlackWorkspace;
 
 const crdt::WallTime kPostedAt{std::chrono::seconds(1'790'000'000)};
 
