@@ -1,18 +1,14 @@
-# The Debian package: programs, unit, user, guide. `./run package` builds it with CPack.
+# The Debian package: programs, unit, user, manual. `./run package` builds it with CPack.
 set(deploy ${CMAKE_CURRENT_LIST_DIR})
 install(TARGETS muster muster-sim RUNTIME DESTINATION bin)
 install(FILES ${deploy}/muster.service DESTINATION lib/systemd/system)
 install(FILES ${deploy}/muster.sysusers DESTINATION lib/sysusers.d RENAME muster.conf)
 install(FILES ${deploy}/muster.tmpfiles DESTINATION lib/tmpfiles.d RENAME muster.conf)
 install(FILES ${deploy}/muster.default DESTINATION /etc/default RENAME muster)
-# The guides lie as they do here, so that their links lead somewhere.
+# The manual keeps its repository layout, so that relative links work.
 install(FILES README.md ARCHITECTURE.md CONTRIBUTING.md LICENSE ${deploy}/debian/copyright
         DESTINATION share/doc/muster)
-install(FILES node/README.md DESTINATION share/doc/muster/node)
-install(FILES tests/README.md DESTINATION share/doc/muster/tests)
-install(FILES tests/bench/README.md DESTINATION share/doc/muster/tests/bench)
-install(FILES simulation/README.md simulation/planted-bug.png
-        DESTINATION share/doc/muster/simulation)
+install(DIRECTORY docs DESTINATION share/doc/muster)
 install(FILES ${deploy}/haproxy.cfg ${deploy}/kubernetes.yaml
         DESTINATION share/doc/muster/node/deploy)
 
