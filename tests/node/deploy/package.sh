@@ -33,9 +33,10 @@ files=$(mktemp -d)
 "$root/usr/bin/muster" init --name a --cluster c --dir "$files/a" >/dev/null || fail "no init"
 rm -r "$files"
 
-# What the unit, the scripts and the guide refer to is there.
+# Every file that the unit, the scripts, the man page and the manual refer to is installed.
 for file in usr/lib/systemd/system/muster.service usr/lib/sysusers.d/muster.conf \
   usr/lib/tmpfiles.d/muster.conf usr/share/man/man1/muster.1.gz usr/share/doc/muster/README.md \
+  usr/share/doc/muster/docs/operations.md usr/share/doc/muster/docs/slack-setup.md \
   usr/share/doc/muster/copyright; do
   [ -f "$root/$file" ] || fail "it lacks $file"
 done
