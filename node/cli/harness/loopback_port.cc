@@ -30,6 +30,22 @@ int bind_loopback(std::uint16_t port, sockaddr_in& address) {
   return -1;
 }
 
+// Leaves a connection in TIME_WAIT on the port of `listener`. For the next minute the kernel does
+// not assign that port to another socket, but a server can still bind it with SO_REUSEADDR. If this
+// fails, the port is usable but not reserved.
+void reserve_port(int listener, const sockaddr_in& address) {
+  const int on = 1;  // The accepted socket inherits this, which is what lets a server bind.
+  ::setsockopt(listener, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+  const int client = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  if (client < 0) return;
+  if (::listen(listener, 1) == 0 &&
+      ::connect(client, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) {
+    const int accepted = ::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC);
+    if (accepted >= 0) ::close(accepted);  // The side that closes first enters TIME_WAIT.
+  }
+  ::close(client);
+}
+
 }  // namespace
 
 crdt::Result<std::vector<std::uint16_t>> free_loopback_ports(std::size_t count) {
@@ -39,6 +55,7 @@ crdt::Result<std::vector<std::uint16_t>> free_loopback_ports(std::size_t count) 
     sockaddr_in address;
     const int socket = bind_loopback(0, address);
     if (socket < 0) break;
+    reserve_port(socket, address);
     sockets.push_back(socket);
     ports.push_back(ntohs(address.sin_port));
   }

@@ -1,6 +1,4 @@
 // Loopback ports for processes that are about to start.
-//
-// Shape    the kernel picks them; they are free when returned, not reserved.
 #pragma once
 
 #include <cstddef>
@@ -12,7 +10,8 @@
 
 namespace node::cli {
 
-// Different from one another.
+// Returns distinct free ports. For one minute the kernel does not assign them to other sockets, so
+// concurrent callers get different ports. Bind them with SO_REUSEADDR.
 [[nodiscard]] crdt::Result<std::vector<std::uint16_t>> free_loopback_ports(std::size_t count);
 
 [[nodiscard]] bool is_free_on_loopback(std::uint16_t port);
