@@ -63,6 +63,7 @@ find_package(nlohmann_json REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(OpenSSL REQUIRED)
+find_package(CURL REQUIRED)
 find_package(absl REQUIRED)
 find_package(GTest REQUIRED)
 find_package(rapidcheck REQUIRED)
@@ -139,7 +140,8 @@ muster_library(lmdb_store "${lmdb_sources}" replica PkgConfig::LMDB PkgConfig::S
 muster_sources(node_sources node)
 list(REMOVE_ITEM node_sources ${replica_sources} ${lmdb_sources}
                               ${CMAKE_CURRENT_SOURCE_DIR}/node/main.cc)
-muster_library(node "${node_sources}" lmdb_store CLI11::CLI11 OpenSSL::SSL PkgConfig::EDIT)
+muster_library(node "${node_sources}" lmdb_store CLI11::CLI11 CURL::libcurl OpenSSL::SSL
+               PkgConfig::EDIT)
 set_source_files_properties(node/net/asio_impl.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Asio and Beast are compiled once, in one file of node; every user must see the same definitions.
 target_compile_definitions(node PUBLIC BOOST_ASIO_SEPARATE_COMPILATION

@@ -195,10 +195,15 @@ muster_test_program(tidy_test tidy_test.cc support/folder_rules.cc support/sourc
 add_dependencies(fast_tests tidy_test)
 muster_entries(tidy_test tidy suite "${fast_properties}")
 
-# Real processes on this machine: they start the muster of this build.
-file(GLOB_RECURSE cluster_sources CONFIGURE_DEPENDS cluster/*.cc)
+# Tests that start real processes of this build's muster.
+muster_sources(cluster_sources cluster)
+set(cluster_helpers ${cluster_sources})
+list(FILTER cluster_sources INCLUDE REGEX "_test\\.cc$")
+list(FILTER cluster_helpers EXCLUDE REGEX "_test\\.cc$")
+muster_library(cluster_support "${cluster_helpers}" node test_support test_places)
+muster_unoptimized(cluster_support)
 muster_test_program(cluster_test ${cluster_sources})
-target_link_libraries(cluster_test PRIVATE node test_support)
+target_link_libraries(cluster_test PRIVATE cluster_support)
 muster_unoptimized(cluster_test)
 add_dependencies(cluster_test muster)
 muster_plantable(muster)
@@ -207,6 +212,15 @@ if(NOT MUSTER_SANITIZE)
   add_dependencies(cluster_test power_loss)
 endif()
 muster_entries(cluster_test cluster case "${cluster_properties}")
+
+# `./run upgrade-test` builds and runs this program. It is not registered with ctest.
+muster_sources(upgrade_sources upgrade)
+if(upgrade_sources)
+  muster_test_program(upgrade_test EXCLUDE_FROM_ALL ${upgrade_sources})
+  target_link_libraries(upgrade_test PRIVATE cluster_support)
+  muster_unoptimized(upgrade_test)
+  add_dependencies(upgrade_test muster)
+endif()
 
 # Benchmarks are programs, never tests: ./run bench <name>.
 file(GLOB bench_sources CONFIGURE_DEPENDS bench/*.cc)
