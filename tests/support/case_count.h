@@ -1,20 +1,24 @@
-// CaseCount: how many random cases a law runs, by what the build can afford.
+// Case counts for randomized and exhaustive tests. They are small by default; `./run test --full`
+// sets MUSTER_TEST_FULL to select the full counts.
 #pragma once
 
 #include <cstdint>
+#include <cstdlib>
 
 namespace tests {
 
-#if defined(__OPTIMIZE__) && !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
-inline constexpr bool kFullCounts = true;
-#else
-inline constexpr bool kFullCounts = false;  // Debug and sanitizers: 20 to 100 times slower.
-#endif
+inline const bool kFullCounts = std::getenv("MUSTER_TEST_FULL") != nullptr;
 
-// What riak_dt runs for each of its types.
-inline constexpr std::uint64_t kLawCases = kFullCounts ? 100'000 : 1'000;
+// Returns `full` in a full run and `quick` otherwise.
+template <class Count>
+Count case_count(Count quick, Count full) {
+  return kFullCounts ? full : quick;
+}
 
-// Cases whose generators shrink; they cost more each, and find the same.
-inline constexpr int kShrinkingCases = kFullCounts ? 5'000 : 200;
+// Cases per algebraic law. The full count is what riak_dt runs for each of its types.
+inline const std::uint64_t kLawCases = case_count(1'000, 100'000);
+
+// Cases per RapidCheck property. Generators that can shrink make each case more expensive.
+inline const int kShrinkingCases = case_count(200, 5'000);
 
 }  // namespace tests

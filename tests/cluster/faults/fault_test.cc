@@ -11,6 +11,7 @@
 #include <cstdlib>
 
 #include "tests/cluster/faults/fault_run.h"
+#include "tests/support/case_count.h"
 #include "tests/support/places.h"
 
 namespace {
@@ -58,7 +59,7 @@ TEST(Faults, AllTogetherBreakNoPromise) {
   for (const Named& fault : kFaults) kinds.push_back(fault.kind);
   FaultRun run({.seed = tests::cluster_seed(),
                 .peers = 5,
-                .length = tests::cluster_length(seconds(20)),
+                .length = tests::cluster_length(seconds(tests::case_count(6, 20))),
                 .every = milliseconds(300),
                 .kinds = kinds});
   const auto complaints = run.run();

@@ -15,10 +15,10 @@
 namespace tests {
 namespace {
 
-constexpr std::uint64_t kStatesMax = kFullCounts ? 1'200'000 : 3'000;
-constexpr std::uint64_t kFlightStatesMax = kFullCounts ? 400'000 : 3'000;
+const std::uint64_t kStatesMax = case_count(3'000, 1'200'000);
+const std::uint64_t kFlightStatesMax = case_count(3'000, 400'000);
 
-constexpr Scope kScopes[] = {
+const Scope kScopes[] = {
     {.operations_each = 2, .in_turn = false, .flights = 0, .states_max = kStatesMax},
     {.operations_each = 2, .in_turn = true, .flights = 1, .states_max = kFlightStatesMax},
     {.operations_each = 1, .in_turn = false, .flights = 2, .states_max = kStatesMax},

@@ -8,6 +8,7 @@
 #include "crdt/repository/keyspace.h"
 #include "gossip/crypto/secret_mark.h"
 #include "gossip/protocol/wire.h"
+#include "tests/support/case_count.h"
 #include "tests/support/gossip/mesh.h"
 
 namespace {
@@ -212,9 +213,9 @@ TEST(Peer, ADamagedDocumentHoldsUpNoOtherAndFloodsNoLog) {
   EXPECT_LE(noted(mesh, "k is damaged"), 3);
 }
 
-// Everything at once, in hundreds of schedules: writes, cuts, restarts, heals; then all are equal.
+// Everything at once, in random schedules: writes, cuts, restarts, heals; then all are equal.
 TEST(Peer, RandomSchedulesEndEqualOnAllPeers) {
-  for (std::uint64_t seed = 100; seed < 400; ++seed) {
+  for (std::uint64_t seed = 100; seed < 100 + tests::case_count(30u, 300u); ++seed) {
     Mesh mesh(2 + seed % 3, seed);
     for (int step = 0; step < 120; ++step) {
       const std::uint64_t dice = mesh.rng().below(100);

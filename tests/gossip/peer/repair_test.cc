@@ -8,6 +8,7 @@
 #include "crdt/repository/keyspace.h"
 #include "gossip/peer/peer.h"
 #include "gossip/protocol/wire.h"
+#include "tests/support/case_count.h"
 #include "tests/support/gossip/mesh.h"
 
 namespace {
@@ -237,7 +238,7 @@ TEST(PeerRepairOfThree, AfterALostHeaderEveryPeerIsAskedOnceMore) {
 // Any stored value but a row of the log, on any peer, between writes, cuts and restarts: all end
 // sound and equal.
 TEST(PeerRepairOfThree, RandomSchedulesWithDamageEndEqualAndSound) {
-  for (std::uint64_t seed = 3'000; seed < 3'040; ++seed) {
+  for (std::uint64_t seed = 3'000; seed < 3'000 + tests::case_count(5u, 40u); ++seed) {
     Mesh mesh(3, seed);
     for (int step = 0; step < 100; ++step) {
       const std::uint64_t dice = mesh.rng().below(100);

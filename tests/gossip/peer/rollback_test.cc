@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "gossip/peer/peer.h"
+#include "tests/support/case_count.h"
 #include "tests/support/gossip/mesh.h"
 
 namespace {
@@ -89,7 +90,7 @@ TEST(PeerRollback, ACursorThatWasCutDoesNotComeBackWithItsOldNumber) {
 // Sessions between two peers at a time, never a push: whatever was restored in between, one session
 // of every pair in turn makes all equal.
 TEST(PeerRollback, PullsByCursorsAloneMakeAllPeersEqualAfterAnyRollbacks) {
-  for (std::uint64_t seed = 1'000; seed < 1'200; ++seed) {
+  for (std::uint64_t seed = 1'000; seed < 1'000 + tests::case_count(20u, 200u); ++seed) {
     Mesh mesh(3, seed);
     cut_all(mesh);
     std::map<std::size_t, node::MemoryStore> backups;
@@ -117,7 +118,7 @@ TEST(PeerRollback, PullsByCursorsAloneMakeAllPeersEqualAfterAnyRollbacks) {
 }
 
 TEST(PeerRollback, RandomSchedulesWithPushesAndRollbacksEndEqual) {
-  for (std::uint64_t seed = 2'000; seed < 2'200; ++seed) {
+  for (std::uint64_t seed = 2'000; seed < 2'000 + tests::case_count(20u, 200u); ++seed) {
     Mesh mesh(3, seed);
     std::map<std::size_t, node::MemoryStore> backups;
     for (int step = 0; step < 120; ++step) {

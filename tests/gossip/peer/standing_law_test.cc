@@ -209,7 +209,7 @@ class World {
 };
 
 TEST(StandingLaw, NoFaultOfAMillionDivergesForEverOrMintsADotTwice) {
-  const std::uint64_t wanted = tests::kFullCounts ? 1'000'000 : 5'000;
+  const std::uint64_t wanted = tests::case_count(5'000, 1'000'000);
   Counts counts;
   for (std::uint64_t seed = 1; counts.all() < wanted; ++seed) {
     World world(seed, counts);

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "tests/gossip/peer/forest.h"
+#include "tests/support/case_count.h"
 
 namespace {
 
@@ -81,9 +82,9 @@ TEST(PeerTreeLaw, TwoHalvesOfAHundredAreOneWithinSecondsAfterTheyWereApart) {
   EXPECT_LE(forest.copies(7), 1.1);
 }
 
-// Writes, cuts, restarts and heals in hundreds of schedules; then all are equal.
+// Writes, cuts, restarts and heals in random schedules; then all are equal.
 TEST(PeerTreeLaw, RandomSchedulesEndEqualOnAllPeers) {
-  for (std::uint64_t seed = 1'000; seed < 1'150; ++seed) {
+  for (std::uint64_t seed = 1'000; seed < 1'000 + tests::case_count(18u, 150u); ++seed) {
     Forest forest(6 + seed % 9, seed, 4);
     for (int step = 0; step < 300; ++step) {
       const std::uint64_t dice = forest.rng().below(100);

@@ -7,13 +7,14 @@
 
 #include "tests/simulation/maelstrom/maelstrom_run.h"
 #include "tests/simulation/maelstrom/verdicts.h"
+#include "tests/support/case_count.h"
 
 namespace {
 
 using namespace tests::maelstrom;
 using namespace std::chrono_literals;
 
-constexpr std::uint64_t kSeeds = 100;
+const std::uint64_t kSeeds = tests::case_count(10, 100);
 
 RunOptions draw_options(const std::string& workload, std::uint64_t seed) {
   simulation::Dice dice(seed, "options");
