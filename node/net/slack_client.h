@@ -1,12 +1,8 @@
-// SlackClient: performs ApiCalls: a POST of JSON each, with the app's token, over a few kept
-// connections to Slack.
+// Performs ApiCalls against Slack's Web API through a WebClient.
 //
-// Shape    call() takes one, and later `on_answer` gets exactly one ApiAnswer for it, never from
-//          within call(). Calls go out in the order they came; which may go out at all, and
-//          whether one is tried again, is the Replica's matter.
-// Size     kConnectionsMax under way; kWaitingMax more wait, beyond that one is answered as lost.
-// Errors   an answer of status 0 comes with a sentence for the log, which never holds the token.
-// Thread   one: the io_context's, which must not run any more when this is destroyed.
+// Each call is sent at most once and produces exactly one ApiAnswer, never from within call(). The
+// replica decides on rate limits and retries. An answer with status 0 comes with a reason for the
+// log, which never contains the token. WebClient's threading rules apply.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -20,6 +16,7 @@
 #include "node/core/effects.h"
 #include "node/core/event.h"
 #include "node/net/slack_api_config.h"
+#include "node/net/web_client.h"
 
 namespace node {
 
@@ -30,7 +27,7 @@ class SlackClient {
 
   struct Options {
     SlackApiConfig api;
-    // From call() on. Slack answers within a second; after ten somebody else should be asked.
+    // Measured from call(). Slack normally answers within a second.
     std::chrono::milliseconds timeout{10'000};
     std::string ca_file;  // Instead of the system's authorities.
   };
@@ -39,19 +36,24 @@ class SlackClient {
   [[nodiscard]] static crdt::Result<std::unique_ptr<SlackClient>> open(boost::asio::io_context& io,
                                                                        const Options& options,
                                                                        OnAnswer on_answer);
-  ~SlackClient();
 
   SlackClient(const SlackClient&) = delete;
   SlackClient& operator=(const SlackClient&) = delete;
 
   void call(ApiCall call);
 
-  [[nodiscard]] std::size_t under_way() const;  // And waiting.
+  // The number of active and queued calls.
+  [[nodiscard]] std::size_t under_way() const { return web_.pending(); }
 
  private:
-  class Impl;
-  explicit SlackClient(std::unique_ptr<Impl> impl);
-  std::unique_ptr<Impl> impl_;
+  SlackClient(boost::asio::io_context& io, const Options& options, const ApiUrl& url,
+              const TlsTrust& trust, OnAnswer on_answer);
+
+  const std::string base_url_;  // Ends with a slash.
+  const std::string token_;
+  const std::chrono::milliseconds timeout_;
+  const OnAnswer on_answer_;
+  WebClient web_;
 };
 
 }  // namespace node

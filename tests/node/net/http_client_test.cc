@@ -1,9 +1,12 @@
 #include "node/net/http_client.h"
 
 #include <gtest/gtest.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include <vector>
 
+#include "tests/node/net/dropping_server.h"
 #include "tests/support/loopback_server.h"
 
 namespace {
@@ -144,6 +147,40 @@ TEST(HttpClient, ABodyWithoutEndIsGivenUpOn) {
   HttpClient client("127.0.0.1", server.port(), kLong);
   const auto answer = client.call({});
   ASSERT_TRUE(!answer || answer->body.size() <= HttpClient::kAnswerBytesMax);
+}
+
+TEST(HttpClient, NeverResendsWhenAReusedConnectionDrops) {
+  tests::DroppingServer server;
+  HttpClient client("127.0.0.1", server.port(), kLong);
+  EXPECT_TRUE(client.call({"GET", "/peers"}));
+  EXPECT_FALSE(client.call({"POST", "/peers/invite", {}, "{}"}));
+  EXPECT_TRUE(client.call({"GET", "/status"}));
+  EXPECT_EQ(server.requests(),
+            (std::vector<std::string>{"GET /peers", "POST /peers/invite", "GET /status"}));
+}
+
+TEST(HttpClient, StreamsABodyAboveTheSizeLimit) {
+  const std::size_t size = HttpClient::kAnswerBytesMax + 1;
+  const auto server = answering({"HTTP/1.1 200 OK\r\n\r\n", std::string(size, 'x')});
+  std::size_t received = 0;
+  const auto answer =
+      HttpClient("127.0.0.1", server.port(), kLong).stream({}, [&](std::string_view part) {
+        received += part.size();
+        return true;
+      });
+  EXPECT_EQ(answer.value().body, "");
+  EXPECT_EQ(received, size);
+}
+
+TEST(HttpClient, WorksInAForkedChild) {
+  const auto server = answering({"HTTP/1.1 200 OK\r\nConnection: close\r\n\r\n"});
+  ASSERT_TRUE(HttpClient("127.0.0.1", server.port(), kLong).call({}));
+  HttpClient unused("127.0.0.1", server.port(), kLong);
+  const pid_t child = ::fork();
+  if (child == 0) ::_exit(unused.call({}) ? 0 : 1);
+  int status = -1;
+  ASSERT_EQ(::waitpid(child, &status, 0), child);
+  EXPECT_EQ(status, 0);
 }
 
 TEST(ParseUrl, TakesHostPortAndTarget) {

@@ -6,6 +6,7 @@
 #include <fstream>
 #include <mutex>
 
+#include "tests/node/net/dropping_server.h"
 #include "tests/node/net/io_loop.h"
 #include "tests/node/net/tls_server.h"
 #include "tests/support/loopback_server.h"
@@ -202,6 +203,18 @@ TEST_F(SlackClientTest, TriesNothingTwiceWhereTheConnectionBreaks) {
   EXPECT_EQ(requests, 1);
   EXPECT_EQ(ask(2).status, 0);  // Over a new connection.
   EXPECT_EQ(requests, 2);
+}
+
+TEST_F(SlackClientTest, NeverPostsAMessageTwiceWhenAReusedConnectionDrops) {
+  tests::DroppingServer server;
+  open(server.url() + "/api/");
+  EXPECT_EQ(ask(1, "auth.test").status, 200);
+  EXPECT_EQ(ask(2, "chat.postMessage").status, 0);
+  EXPECT_THAT(why_lost(), HasSubstr("without an answer"));
+  EXPECT_EQ(ask(3, "pins.add").status, 200);
+  EXPECT_THAT(server.requests(),
+              testing::ElementsAre("POST /api/auth.test", "POST /api/chat.postMessage",
+                                   "POST /api/pins.add"));
 }
 
 TEST_F(SlackClientTest, GivesUpWhereNoAnswerComes) {

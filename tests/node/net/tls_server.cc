@@ -110,4 +110,6 @@ void TlsServer::Connection::write(std::string_view bytes) {
   SSL_write(impl_->ssl.get(), bytes.data(), static_cast<int>(bytes.size()));
 }
 
+void TlsServer::Connection::send_close_notify() { SSL_shutdown(impl_->ssl.get()); }
+
 }  // namespace tests

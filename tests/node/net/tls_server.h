@@ -26,6 +26,7 @@ class TlsServer {
     [[nodiscard]] std::string read_until(std::string_view end);
     [[nodiscard]] std::string read(std::size_t size);
     void write(std::string_view bytes);
+    void send_close_notify();
 
    private:
     friend class TlsServer;

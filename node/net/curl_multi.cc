@@ -1,0 +1,134 @@
+#include "node/net/curl_multi.h"
+
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <array>
+#include <boost/asio/posix/basic_stream_descriptor.hpp>
+#include <utility>
+
+namespace node {
+
+// Registers a socket with the loop. libcurl still owns the socket.
+struct CurlMulti::Watch {
+  using Descriptor = boost::asio::posix::basic_stream_descriptor<TcpExecutor>;
+
+  explicit Watch(const TcpExecutor& executor) : descriptor(executor) {}
+  ~Watch() { descriptor.release(); }
+
+  Descriptor descriptor;
+  int wanted = 0;   // The CURL_POLL_IN and CURL_POLL_OUT bits that libcurl asked for.
+  int waiting = 0;  // The bits that have a pending async_wait.
+};
+
+CurlMulti::CurlMulti(boost::asio::io_context& io, std::size_t pool_size, OnDone on_done)
+    : on_done_(std::move(on_done)), timer_(io.get_executor()) {
+  static const CURLcode kInitialized = curl_global_init(CURL_GLOBAL_DEFAULT);
+  CHECK(kInitialized == CURLE_OK);
+  multi_ = curl_multi_init();
+  CHECK(multi_ != nullptr);
+  curl_multi_setopt(multi_, CURLMOPT_MAXCONNECTS, static_cast<long>(pool_size));
+  curl_multi_setopt(multi_, CURLMOPT_SOCKETFUNCTION, &watch_socket);
+  curl_multi_setopt(multi_, CURLMOPT_SOCKETDATA, this);
+  curl_multi_setopt(multi_, CURLMOPT_TIMERFUNCTION, &set_timer);
+  curl_multi_setopt(multi_, CURLMOPT_TIMERDATA, this);
+}
+
+CurlMulti::~CurlMulti() { curl_multi_cleanup(multi_); }
+
+void CurlMulti::add(CURL* easy) {
+  set_curl_option(easy, CURLOPT_OPENSOCKETFUNCTION, &open_socket);
+  set_curl_option(easy, CURLOPT_OPENSOCKETDATA, this);
+  set_curl_option(easy, CURLOPT_CLOSESOCKETFUNCTION, &close_socket);
+  set_curl_option(easy, CURLOPT_CLOSESOCKETDATA, this);
+  set_curl_option(easy, CURLOPT_NOSIGNAL, 1L);
+  // Without this, remove() joins the resolver thread and blocks the loop until DNS answers.
+  set_curl_option(easy, CURLOPT_QUICK_EXIT, 1L);
+  CHECK(curl_multi_add_handle(multi_, easy) == CURLM_OK);
+}
+
+void CurlMulti::remove(CURL* easy) { CHECK(curl_multi_remove_handle(multi_, easy) == CURLM_OK); }
+
+curl_socket_t CurlMulti::open_socket(void* self, curlsocktype, curl_sockaddr* address) {
+  const int socket = ::socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
+  if (socket >= 0) static_cast<CurlMulti*>(self)->connections_.insert(socket);
+  return socket;
+}
+
+int CurlMulti::close_socket(void* self, curl_socket_t socket) {
+  auto& multi = *static_cast<CurlMulti*>(self);
+  multi.watches_.erase(socket);
+  multi.connections_.erase(socket);
+  return ::close(socket);
+}
+
+int CurlMulti::watch_socket(CURL*, curl_socket_t socket, int events, void* self, void*) {
+  auto& multi = *static_cast<CurlMulti*>(self);
+  if (events == CURL_POLL_REMOVE) {
+    multi.watches_.erase(socket);
+    return 0;
+  }
+  std::shared_ptr<Watch>& watch = multi.watches_[socket];
+  if (watch == nullptr) {
+    watch = std::make_shared<Watch>(multi.timer_.get_executor());
+    // An exception must not pass through libcurl. If this fails, the transfer times out.
+    boost::system::error_code ignored;
+    watch->descriptor.assign(socket, ignored);
+  }
+  watch->wanted = events;
+  multi.wait(watch, CURL_POLL_IN);
+  multi.wait(watch, CURL_POLL_OUT);
+  return 0;
+}
+
+int CurlMulti::set_timer(CURLM*, long delay_ms, void* self) {
+  auto& multi = *static_cast<CurlMulti*>(self);
+  multi.timer_.cancel();
+  if (delay_ms < 0) return 0;
+  multi.timer_.expires_after(std::chrono::milliseconds(delay_ms));
+  multi.timer_.async_wait([&multi](boost::system::error_code error) {
+    if (!error) multi.advance(CURL_SOCKET_TIMEOUT, 0);
+  });
+  return 0;
+}
+
+void CurlMulti::wait(const std::shared_ptr<Watch>& watch, int event) {
+  if ((watch->wanted & event) == 0 || (watch->waiting & event) != 0) return;
+  watch->waiting |= event;
+  const bool reading = event == CURL_POLL_IN;
+  // The handler holds no reference during advance(): libcurl may close the socket there, and the
+  // watch must be gone before the descriptor number is reused.
+  watch->descriptor.async_wait(
+      reading ? Watch::Descriptor::wait_read : Watch::Descriptor::wait_write,
+      [this, event, reading, weak = std::weak_ptr(watch)](boost::system::error_code error) {
+        if (error || weak.expired()) return;
+        weak.lock()->waiting &= ~event;
+        const curl_socket_t socket = weak.lock()->descriptor.native_handle();
+        advance(socket, reading ? CURL_CSELECT_IN : CURL_CSELECT_OUT);
+        if (const auto alive = weak.lock()) wait(alive, event);
+      });
+}
+
+void CurlMulti::advance(curl_socket_t socket, int events) {
+  retire_stale_connections();
+  int count = 0;
+  curl_multi_socket_action(multi_, socket, events, &count);
+  while (const CURLMsg* message = curl_multi_info_read(multi_, &count)) {
+    if (message->msg == CURLMSG_DONE) on_done_(message->easy_handle, message->data.result);
+  }
+}
+
+// Input on an idle connection is a TLS close_notify or an unsolicited response. libcurl 7.88 reuses
+// such a connection and relies on resending, which most requests forbid. Shutting it down and
+// discarding the input makes libcurl see that it is closed.
+void CurlMulti::retire_stale_connections() {
+  std::array<char, 4096> input;
+  for (const curl_socket_t socket : connections_) {
+    if (watches_.contains(socket)) continue;
+    while (::recv(socket, input.data(), input.size(), MSG_DONTWAIT) > 0) {
+      ::shutdown(socket, SHUT_RDWR);
+    }
+  }
+}
+
+}  // namespace node

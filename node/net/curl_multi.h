@@ -1,0 +1,60 @@
+// Runs a libcurl multi handle, and with it a connection pool, on an Asio loop. Internal to
+// WebClient.
+#pragma once
+
+#include <curl/curl.h>
+
+#include <boost/asio/io_context.hpp>
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <memory>
+#include <set>
+
+#include "crdt/base/check.h"
+#include "node/net/tcp.h"
+
+namespace node {
+
+class CurlMulti {
+ public:
+  // Called from the loop, outside libcurl, when a transfer ends. It must remove() the transfer.
+  using OnDone = std::function<void(CURL* easy, CURLcode code)>;
+
+  CurlMulti(boost::asio::io_context& io, std::size_t pool_size, OnDone on_done);
+  // REQUIRES: every transfer was removed, and the loop does not run again.
+  ~CurlMulti();
+
+  CurlMulti(const CurlMulti&) = delete;
+  CurlMulti& operator=(const CurlMulti&) = delete;
+
+  void add(CURL* easy);
+  // Closes the connection of an unfinished transfer, so a late response cannot reach another one.
+  void remove(CURL* easy);
+
+ private:
+  struct Watch;
+
+  static curl_socket_t open_socket(void* self, curlsocktype, curl_sockaddr* address);
+  static int close_socket(void* self, curl_socket_t socket);
+  static int watch_socket(CURL*, curl_socket_t socket, int events, void* self, void*);
+  static int set_timer(CURLM*, long delay_ms, void* self);
+
+  void wait(const std::shared_ptr<Watch>& watch, int event);
+  void advance(curl_socket_t socket, int events);
+  void retire_stale_connections();
+
+  const OnDone on_done_;
+  Timer timer_;
+  std::set<curl_socket_t> connections_;                      // Both active and idle.
+  std::map<curl_socket_t, std::shared_ptr<Watch>> watches_;  // The sockets libcurl waits on.
+  CURLM* multi_ = nullptr;
+};
+
+// Sets an option of an easy handle. Options fail only if libcurl lacks a required feature.
+template <class Value>
+void set_curl_option(CURL* easy, CURLoption option, Value value) {
+  CHECK(curl_easy_setopt(easy, option, value) == CURLE_OK);
+}
+
+}  // namespace node

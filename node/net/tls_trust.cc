@@ -1,0 +1,26 @@
+#include "node/net/tls_trust.h"
+
+#include <openssl/err.h>
+#include <openssl/ssl.h>
+
+#include "crdt/base/check.h"
+
+namespace node {
+
+crdt::Result<TlsTrust> TlsTrust::load(const std::string& ca_file) {
+  TlsTrust trust;
+  trust.store_.reset(X509_STORE_new(), X509_STORE_free);
+  CHECK(trust.store_ != nullptr);
+  const int loaded = ca_file.empty() ? X509_STORE_set_default_paths(trust.store_.get())
+                                     : X509_STORE_load_file(trust.store_.get(), ca_file.c_str());
+  ERR_clear_error();
+  if (loaded == 1) return trust;
+  return crdt::Error("cannot load CA certificates from " +
+                     (ca_file.empty() ? "the system" : ca_file));
+}
+
+bool TlsTrust::install(SSL_CTX* context) const {
+  return store_ != nullptr && SSL_CTX_set1_verify_cert_store(context, store_.get()) == 1;
+}
+
+}  // namespace node

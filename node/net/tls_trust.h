@@ -1,0 +1,30 @@
+// The certificate authorities that outbound connections trust. They are loaded once and shared,
+// because libcurl would parse the whole bundle on the event loop for every new connection.
+#pragma once
+
+#include <openssl/types.h>
+
+#include <memory>
+#include <string>
+
+#include "crdt/base/result.h"
+
+namespace node {
+
+class TlsTrust {
+ public:
+  // Trusts no server.
+  TlsTrust() = default;
+
+  // Loads the authorities in `ca_file`. If it is empty, loads those of the system, which
+  // SSL_CERT_FILE and SSL_CERT_DIR override.
+  [[nodiscard]] static crdt::Result<TlsTrust> load(const std::string& ca_file = "");
+
+  // Makes `context` verify servers against these authorities only. Returns false on failure.
+  [[nodiscard]] bool install(SSL_CTX* context) const;
+
+ private:
+  std::shared_ptr<X509_STORE> store_;
+};
+
+}  // namespace node

@@ -1,0 +1,82 @@
+// The values that an outbound HTTP call takes and returns. See node/net/web_client.h.
+#pragma once
+
+#include <boost/system/result.hpp>
+#include <chrono>
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "crdt/base/result.h"
+
+namespace node {
+
+inline constexpr std::size_t kResponseHeaderBytesMax = 64 << 10;  // A common server limit.
+
+using HttpHeaders = std::vector<std::pair<std::string, std::string>>;
+
+// One part of a multipart/form-data body.
+struct FormPart {
+  std::string name;
+  std::string content;
+  std::string filename;      // Optional.
+  std::string content_type;  // Optional.
+};
+
+struct WebRequest {
+  std::string method = "GET";
+  std::string url;             // http:// or https://, without a user name or password.
+  HttpHeaders headers;         // The client adds Host and Content-Length.
+  std::string bearer_token;    // Sent in the Authorization header unless empty.
+  std::string body;            // Must be empty if `form` is not.
+  std::vector<FormPart> form;  // A multipart body.
+
+  // Covers the whole call, including time in the queue, name resolution and connecting.
+  std::chrono::milliseconds timeout{10'000};
+  std::size_t response_bytes_max = 8 << 20;  // Many times the largest page of Slack history.
+
+  // Allows a second send when a reused connection closes without a response. The server may have
+  // processed the first, so set this only for idempotent requests.
+  bool repeatable = false;
+
+  // If set, receives the body of a 200 response in arbitrary pieces, with no limit on their total
+  // size. Each piece restarts the timeout. Returns false to cancel. Must not throw or use the
+  // client.
+  std::function<bool(std::string_view piece)> on_data;
+};
+
+// Rejects requests that would inject headers, break message framing or use another protocol. The
+// error does not quote the request.
+[[nodiscard]] crdt::Result<void> validate(const WebRequest& request);
+
+struct HttpAnswer {
+  int status = 0;
+  HttpHeaders headers;  // Names in lower case.
+  std::string body;
+
+  // The first header with this lower-case name; empty if there is none.
+  [[nodiscard]] std::string_view header(std::string_view name) const;
+};
+
+struct WebFailure {
+  enum class Kind {
+    // The request was not sent.
+    kInvalid,
+    kQueueFull,
+    kUnreachable,
+    // The server may have processed the request.
+    kTimeout,
+    kBadResponse,
+    kCancelled,
+  };
+
+  Kind kind = Kind::kInvalid;
+  std::string message;  // Never contains the request's path, headers, token or body.
+};
+
+using WebResult = boost::system::result<HttpAnswer, WebFailure>;
+
+}  // namespace node
