@@ -9,6 +9,7 @@
 #include "crdt/base/check.h"
 #include "gossip/crypto/node_signature.h"
 #include "node/cli/cluster/node_files.h"
+#include "node/cli/common/descriptor_limit.h"
 #include "node/cli/harness/loopback_port.h"
 #include "node/cli/harness/serve_process.h"
 #include "node/os/clock.h"
@@ -55,6 +56,7 @@ bool is_settled(const nlohmann::json& status) {
 
 crdt::Result<std::unique_ptr<BenchCluster>> BenchCluster::create(
     const std::filesystem::path& folder, const std::filesystem::path& binary, int peers) {
+  raise_descriptor_limit();  // Each peer's admin client holds several descriptors.
   std::unique_ptr<BenchCluster> cluster(new BenchCluster(binary));
   if (const auto done = cluster->lay_out(folder, peers); !done) return done.error();
   return cluster;

@@ -1,7 +1,6 @@
 #include "node/cli/cluster/serve.h"
 
 #include <fcntl.h>
-#include <sys/resource.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -11,6 +10,7 @@
 #include <memory>
 #include <string>
 
+#include "node/cli/common/descriptor_limit.h"
 #include "node/config/config.h"
 #include "node/os/log.h"
 #include "node/os/rights.h"
@@ -32,10 +32,7 @@ void prepare_process() {
   std::signal(SIGPIPE, SIG_IGN);
   std::signal(SIGXFSZ, SIG_IGN);
   // Connections are bounded by the configuration, not by the shell's habit of 1024 descriptors.
-  rlimit descriptors{};
-  if (::getrlimit(RLIMIT_NOFILE, &descriptors) != 0) return;
-  descriptors.rlim_cur = descriptors.rlim_max;
-  ::setrlimit(RLIMIT_NOFILE, &descriptors);
+  raise_descriptor_limit();
 }
 
 // Whoever started the node waits for this line: from here on all listeners answer.
