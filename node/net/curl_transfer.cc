@@ -91,7 +91,7 @@ void CurlTransfer::set_headers() {
     CHECK(headers_ != nullptr);
   };
   for (const auto& [name, value] : request_.headers) {
-    add(name + (value.empty() ? ";" : ": " + value));
+    add(std::string(name).append(value.empty() ? ";" : ": ").append(value));
   }
   if (!request_.bearer_token.empty()) add("Authorization: Bearer " + request_.bearer_token);
   add("Expect:");
