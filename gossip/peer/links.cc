@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "crdt/base/check.h"
+#include "crdt/base/deadline.h"
 #include "crdt/base/planted.h"
 #include "gossip/peer/peer.h"
-#include "gossip/protocol/deadline.h"
 #include "gossip/protocol/wire.h"
 #include "gossip/roster/introduction.h"
 

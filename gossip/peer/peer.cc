@@ -4,9 +4,9 @@
 #include <utility>
 
 #include "crdt/base/check.h"
+#include "crdt/base/deadline.h"
 #include "crdt/base/seed.h"
 #include "gossip/protocol/change_wire.h"
-#include "gossip/protocol/deadline.h"
 #include "gossip/protocol/wire.h"
 
 namespace gossip {

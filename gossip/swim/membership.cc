@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "crdt/base/check.h"
-#include "gossip/protocol/deadline.h"
+#include "crdt/base/deadline.h"
 #include "gossip/swim/overlay.h"
 
 namespace gossip {

@@ -1,7 +1,7 @@
 // BoardKeeper: keeps the boards in Slack as the channels' documents want them.
 //
 // Shape    the log says which channels changed. Each of them is looked at until its board's record
-//          (slack/incident/model/board_record.h) says that nothing is left to do: by the peer on
+//          (slack/incident/board/record.h) says that nothing is left to do: by the peer on
 //          duty for the installation, which makes one call of Slack's Web API after another, and by
 //          all others, in case it dies. Many changes become one call: a channel is looked at again
 //          once the last call is answered, after kPause and as the rate budget allows.
@@ -27,7 +27,7 @@
 #include "node/core/effects.h"
 #include "node/core/event.h"
 #include "slack/inbound/request.h"
-#include "slack/incident/model/board_record.h"
+#include "slack/incident/board/record.h"
 #include "slack/incident/view/board.h"
 #include "slack/outbound/rate_budget.h"
 #include "slack/outbound/web_api.h"

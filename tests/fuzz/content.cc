@@ -24,7 +24,7 @@
 #include "node/core/admin_token.h"
 #include "node/state/export.h"
 #include "node/state/records.h"
-#include "slack/incident/model/board_record.h"
+#include "slack/incident/board/record.h"
 #include "slack/outbound/block_limits.h"
 #include "slack/outbound/web_api.h"
 #include "slack/persona/mapping.h"

@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "tests/node/backup/workspace.h"
+#include "tests/node/replica/workspace.h"
 
 namespace {
 

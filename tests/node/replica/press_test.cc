@@ -5,7 +5,7 @@
 #include <string>
 
 #include "slack/text/form.h"
-#include "tests/node/backup/workspace.h"
+#include "tests/node/replica/workspace.h"
 
 namespace {
 

@@ -11,7 +11,7 @@
 // Laws     nothing is posted while an intent is open, and an intent is noted before its call. Of
 //          several boards that with the smallest ts stays; another leaves the set only when Slack
 //          has confirmed that it is gone. So there is one in the end, whatever died when:
-//          tests/slack/incident/model/board_record_test.cc, tests/node/replica/board_test.cc.
+//          tests/slack/incident/board/record_test.cc, tests/node/replica/board_test.cc.
 #pragma once
 
 #include <cstdint>

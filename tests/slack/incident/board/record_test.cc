@@ -1,4 +1,4 @@
-#include "slack/incident/model/board_record.h"
+#include "slack/incident/board/record.h"
 
 #include <gtest/gtest.h>
 

@@ -5,11 +5,11 @@
 
 #include "crdt/base/instant.h"
 
-namespace gossip {
+namespace crdt {
 
-inline void keep_earliest(std::optional<crdt::Instant>& earliest,
-                          const std::optional<crdt::Instant>& candidate) {
+inline void keep_earliest(std::optional<Instant>& earliest,
+                          const std::optional<Instant>& candidate) {
   if (candidate && (!earliest || *candidate < *earliest)) earliest = candidate;
 }
 
-}  // namespace gossip
+}  // namespace crdt
