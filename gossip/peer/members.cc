@@ -69,7 +69,6 @@ void Peer::follow(Instant now, MemberId id) {
 
 // Caught up: everything that the living hold is here, or on its way.
 bool Peer::caught_up() const {
-  if (!repository_.catching_up().empty()) return false;
   return std::all_of(near_.begin(), near_.end(), [&](const auto* entry) {
     const auto& [key, target] = *entry;
     return (target.link && links_.at(*target.link)->receiver.live()) ||
@@ -78,22 +77,29 @@ bool Peer::caught_up() const {
 }
 
 void Peer::judge_readiness(Instant now) {
-  if (!willing_ || roster_.removed(public_key_) || !caught_up()) {
-    caught_up_since_.reset();
-  } else if (!caught_up_since_) {
-    caught_up_since_ = now;
-  }
-  membership_.set_ready(now, caught_up_since_ && *caught_up_since_ + kReadyAfter <= now);
+  const bool joining = self() != nullptr && self()->member.state == RosterState::kJoining;
+  const bool eligible =
+      willing_ && !joining && !roster_.removed(public_key_) && repository_.catching_up().empty();
+  const bool heard_all = has_heard_all();
+  readiness_.update(now, {eligible, heard_all || caught_up(), heard_all});
+  membership_.set_ready(now, readiness_.announced());
 }
 
-bool Peer::on_duty(std::string_view key) const {
-  if (!membership_.ready()) return false;
+bool Peer::on_duty(std::string_view key, const Requirement& required) const {
+  // A link may have closed earlier in this batch, after readiness was last updated.
+  if (!readiness_.working() || !caught_up()) return false;
   const MemberId self = member_of(public_key_);
   std::vector<MemberId> fit{self};
   for (const auto& [id, member] : membership_.members()) {
     if (member.state == Liveness::kAlive && member.ready) fit.push_back(id);
   }
-  return owner_of(key, fit) == self;
+  return owner_of(key, qualified(std::move(fit), membership_.features(), required)) == self;
+}
+
+bool Peer::all_support(std::string_view feature, std::uint16_t version) const {
+  return std::all_of(targets_.begin(), targets_.end(), [&](const auto& entry) {
+    return version_of(membership_.features().of(member_of(entry.first)), feature) >= version;
+  });
 }
 
 }  // namespace gossip

@@ -78,6 +78,7 @@ Peer::Verdict Peer::on(Instant now, Link& link, const Hello& hello) {
   target->trouble.clear();
   target->doubt.clear();
   target->lost = false;
+  membership_.set_features(member_of(*link.channel.remote_static()), hello.features);
   membership_.link_up(now, member_of(*link.channel.remote_static()));
   note(Severity::kInfo, "linked with " + link.name);
   if (self() == nullptr && hello.letter != 0 && hello.letter == config_.letter) {

@@ -44,6 +44,7 @@ Peer::Peer(Config config, std::string name, const crdt::Rng::Seed& seed, crdt::R
     CHECK(peer.public_key != public_key_);
     add_target(Instant{}, peer);
   }
+  membership_.set_features(member_of(public_key_), config_.features);
   set_back_ = !repository_.catching_up().empty();
   load_roster();
   name_witness();
@@ -223,6 +224,7 @@ std::optional<Instant> Peer::wake_at() const {
   std::optional<Instant> earliest = walk_at_;
   keep_earliest(earliest, store_cursors_at_);
   keep_earliest(earliest, seek_at_);
+  keep_earliest(earliest, readiness_.wake_at());
   keep_earliest(earliest, compare_at_);
   keep_earliest(earliest, comparer_.wake_at());
   if (surveys_on_) keep_earliest(earliest, now_);

@@ -35,7 +35,9 @@
 #include "gossip/protocol/output.h"
 #include "gossip/roster/join.h"
 #include "gossip/roster/roster.h"
+#include "gossip/swim/duty.h"
 #include "gossip/swim/membership.h"
+#include "gossip/swim/readiness.h"
 #include "gossip/sync/comparer.h"
 #include "gossip/sync/unshared.h"
 
@@ -47,9 +49,6 @@ namespace gossip {
 
 class Peer {
  public:
-  // Peers with nothing to catch up on take duties after this: who comes and goes gets none.
-  static constexpr std::chrono::seconds kReadyAfter{30};
-
   // Four times as many as dial one peer at once, where all come back from the same outage. Each
   // holds a handshake message of 4 KiB at most.
   static constexpr std::size_t kUnprovenMax = 256;
@@ -171,7 +170,9 @@ class Peer {
 
   // Whether this peer is to do what `key` names: of those that are alive, ready and caught up,
   // exactly one, as long as all see the same (gossip/swim/duty.h).
-  [[nodiscard]] bool on_duty(std::string_view key) const;
+  [[nodiscard]] bool on_duty(std::string_view key, const Requirement& required = {}) const;
+  // Whether every other member, alive or not, is known to run at least this version of `feature`.
+  [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
   // Whether it takes duties at all. True, until told otherwise.
   void set_willing(bool willing) { willing_ = willing; }
 
@@ -443,7 +444,7 @@ class Peer {
   Membership membership_;
   bool begun_ = false;
   bool willing_ = true;
-  std::optional<crdt::Instant> caught_up_since_;
+  Readiness readiness_;
   crdt::Instant now_{};  // Of the last event.
   using Targets = std::map<PublicKey, Target>;
   Targets targets_;

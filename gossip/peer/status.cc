@@ -47,8 +47,8 @@ bool Peer::complete() const {
 }
 
 Hello Peer::hello() const {
-  return {kWireVersion,      self_,    repository_.head(), name_, config_.letter,
-          config_.keep_days, secrets()};
+  return {kWireVersion,      self_,     repository_.head(), name_, config_.letter,
+          config_.keep_days, secrets(), config_.features};
 }
 
 SecretMarks Peer::secrets() const {
@@ -162,6 +162,7 @@ std::vector<PeerStatus> Peer::status() const {
       status.software = software_in(link.channel.remote_payload());
       status.letter = link.hello->letter;
     }
+    status.features = membership_.features().of(member_of(key));
     status.keep_days = target.keep_days;
     status.doubled = doubled_lately(target.doubled_at);
     // What it said last is true until it goes: it may come back with another.

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "gossip/crypto/noise_keys.h"
+#include "gossip/protocol/features.h"
 
 namespace gossip {
 
@@ -38,6 +39,7 @@ struct PeerStatus {
   bool other_signing_secret = false;   // Than this peer: Slack's requests pass at one of them.
   bool other_cluster_secret = false;   // Whom either invites cannot join at the other.
   std::uint16_t keep_days = 0;         // For how long it would keep records; 0: not known.
+  FeatureVersions features;            // As last announced.
 };
 
 // Whether another peer holds a row of this log durably, as far as it has said.

@@ -13,6 +13,7 @@
 #include "crdt/document/record.h"
 #include "gossip/crypto/noise_keys.h"
 #include "gossip/crypto/signing_keys.h"
+#include "gossip/protocol/features.h"
 
 namespace gossip {
 
@@ -46,6 +47,9 @@ struct Config {
   // Of the secret that Slack signs its requests with (gossip/crypto/secret_mark.h), for peers to
   // compare; 0: this node does not say.
   std::uint64_t signing_mark = 0;
+
+  // Announced to peers, so that they assign this node only work that it can do.
+  FeatureVersions features;
 
   // Where peers dial this node. It signs a roster entry of its own when that changes; empty leaves
   // the roster as it is.

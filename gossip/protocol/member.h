@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "gossip/crypto/noise_keys.h"
+#include "gossip/protocol/features.h"
 
 namespace gossip {
 
@@ -38,6 +39,8 @@ struct News {
   MemberId by;  // Whose evidence it is.
   // It takes on duties: said where members hear of most others through third ones.
   bool ready = false;
+  // Relayed in sparse clusters only. Empty if the sender does not know them.
+  FeatureVersions features{};
 
   bool operator==(const News&) const = default;
 };
@@ -60,6 +63,8 @@ struct Swim {
   bool ready = false;             // The sender takes on duties.
   std::uint32_t view = 0;         // A digest of all that the sender believes.
   std::vector<News> news;
+  // Digest of the features that the sender knows of all members. 0 outside sparse clusters.
+  std::uint32_t feature_view = 0;
 
   bool operator==(const Swim&) const = default;
 };

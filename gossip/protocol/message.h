@@ -50,6 +50,7 @@ struct Hello {
   char letter = 0;              // Of the tasks that it makes; 0 where it does not say.
   std::uint16_t keep_days = 0;  // For how long it would keep records; 0 where it does not say.
   SecretMarks secrets;
+  FeatureVersions features{};
 
   bool operator==(const Hello&) const = default;
 };

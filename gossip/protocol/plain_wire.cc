@@ -30,6 +30,17 @@ Bytes bytes_of(capnp::Data::Reader data) {
   return {reinterpret_cast<const char*>(data.begin()), data.size()};
 }
 
+template <class Builder>
+void set_features(Builder out, const FeatureVersions& features) {
+  if (features.empty()) return;
+  auto list = out.initFeatures(features.size());
+  unsigned i = 0;
+  for (const auto& [name, version] : features) {
+    list[i].setName(data_of(name));
+    list[i++].setVersion(version);
+  }
+}
+
 void set(wire::Cursor::Builder out, const crdt::Cursor& cursor) {
   out.setRun(cursor.run.value);
   out.setSeq(cursor.seq);
@@ -58,6 +69,7 @@ void build(wire::Message::Builder out, const Hello& hello) {
   to.setKeepDays(hello.keep_days);
   to.setSigningMark(hello.secrets.signing);
   to.setClusterMark(hello.secrets.cluster);
+  set_features(to, hello.features);
 }
 
 void build(wire::Message::Builder out, const Resume& resume) {
@@ -155,6 +167,7 @@ void build(wire::Message::Builder out, const Swim& swim) {
   to.setIncarnation(swim.incarnation);
   to.setReady(swim.ready);
   to.setView(swim.view);
+  to.setFeatureView(swim.feature_view);
   if (swim.news.empty()) return;
   auto news = to.initNews(swim.news.size());
   for (unsigned i = 0; i < swim.news.size(); ++i) {
@@ -163,6 +176,7 @@ void build(wire::Message::Builder out, const Swim& swim) {
     news[i].setBy(swim.news[i].by.value);
     news[i].setState(static_cast<std::uint8_t>(swim.news[i].state));
     news[i].setReady(swim.news[i].ready);
+    set_features(news[i], swim.news[i].features);
   }
 }
 
@@ -214,8 +228,19 @@ std::optional<std::vector<crdt::Record>> records_of(List list) {
   return records;
 }
 
+std::optional<FeatureVersions> read_features(capnp::List<wire::Feature>::Reader in) {
+  if (in.size() > kFeaturesMax) return std::nullopt;
+  FeatureVersions features;
+  for (const auto feature : in) {
+    if (feature.getName().size() > kFeatureNameBytesMax) return std::nullopt;
+    features.emplace(bytes_of(feature.getName()), feature.getVersion());
+  }
+  return features;
+}
+
 std::optional<Message> read(wire::Message::Hello::Reader in) {
-  if (in.getRun() == 0 || in.getName().size() > kNameBytesMax) return std::nullopt;
+  auto features = read_features(in.getFeatures());
+  if (!features || in.getRun() == 0 || in.getName().size() > kNameBytesMax) return std::nullopt;
   const char letter = static_cast<char>(in.getLetter());
   return Hello{in.getVersion(),
                {in.getRun()},
@@ -223,7 +248,8 @@ std::optional<Message> read(wire::Message::Hello::Reader in) {
                bytes_of(in.getName()),
                letter >= 'a' && letter <= 'z' ? letter : '\0',
                in.getKeepDays(),
-               {in.getSigningMark(), in.getClusterMark()}};
+               {in.getSigningMark(), in.getClusterMark()},
+               *std::move(features)};
 }
 
 std::optional<Message> read(wire::Message::Resume::Reader in) {
@@ -318,13 +344,20 @@ std::optional<Message> read(wire::Message::Swim::Reader in, bool& known) {
             in.getIncarnation(),
             in.getReady(),
             in.getView(),
-            {}};
+            {},
+            in.getFeatureView()};
   for (const auto news : in.getNews()) {
-    if (news.getIncarnation() == 0) return std::nullopt;
+    auto features = read_features(news.getFeatures());
+    if (!features || news.getIncarnation() == 0) return std::nullopt;
     const auto state = static_cast<Liveness>(news.getState());
     if (state > Liveness::kDead) continue;
     const MemberId member{news.getMember()};
-    swim.news.push_back({member, news.getIncarnation(), state, {news.getBy()}, news.getReady()});
+    swim.news.push_back({member,
+                         news.getIncarnation(),
+                         state,
+                         {news.getBy()},
+                         news.getReady(),
+                         *std::move(features)});
   }
   return swim;
 }

@@ -30,12 +30,18 @@ struct DocumentContext {
   context @1 :Data;
 }
 
+struct Feature {
+  name @0 :Data;
+  version @1 :UInt16;
+}
+
 struct News {
   member @0 :UInt64;
   incarnation @1 :UInt64;  # Not 0.
   by @2 :UInt64;
   state @3 :UInt8;  # 0 alive, 1 suspect, 2 dead.
   ready @4 :Bool;
+  features @5 :List(Feature);  # Absent: unknown to the sender.
 }
 
 struct Message {
@@ -49,6 +55,7 @@ struct Message {
       keepDays @39 :UInt16;  # 0 where it was not said.
       signingMark @53 :UInt64;  # 0 where it was not said.
       clusterMark @54 :UInt64;  # 0 where it was not said.
+      features @61 :List(Feature);  # Absent: none.
     }
     resume :group {
       scan @4 :UInt32;
@@ -115,6 +122,7 @@ struct Message {
       ready @33 :Bool;
       view @34 :UInt32;
       news @35 :List(News);
+      featureView @62 :UInt32;  # 0: not sent.
     }
     inquiry :group {
       origin @42 :UInt64;

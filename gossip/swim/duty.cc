@@ -1,5 +1,6 @@
 #include "gossip/swim/duty.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "crdt/base/byte_io.h"
@@ -16,6 +17,19 @@ std::optional<MemberId> owner_of(std::string_view key, const std::vector<MemberI
   }
   if (!heaviest) return std::nullopt;
   return heaviest->second;
+}
+
+std::vector<MemberId> qualified(std::vector<MemberId> members, const FeatureDirectory& features,
+                                const Requirement& required) {
+  if (required.feature.empty()) return members;
+  const auto version = [&](MemberId id) { return version_of(features.of(id), required.feature); };
+  std::uint16_t highest = 1;
+  for (const MemberId id : members) {
+    if (required.predates_announcements && features.of(id).empty()) return members;
+    highest = std::max(highest, version(id));
+  }
+  std::erase_if(members, [&](MemberId id) { return version(id) < highest; });
+  return members;
 }
 
 }  // namespace gossip

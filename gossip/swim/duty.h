@@ -12,11 +12,25 @@
 #include <vector>
 
 #include "gossip/protocol/member.h"
+#include "gossip/swim/feature_directory.h"
 
 namespace gossip {
 
 // Of `members`, the owner of `key`; nothing where there are none. Their order does not matter.
 [[nodiscard]] std::optional<MemberId> owner_of(std::string_view key,
                                                const std::vector<MemberId>& members);
+
+// What a member must run to own a piece of work. By default every member qualifies.
+struct Requirement {
+  std::string_view feature;
+  // Releases that announce no features do this work too, and choose its owner among all members.
+  bool predates_announcements = false;
+};
+
+// Returns the members that run the highest version of the required feature. If the work predates
+// announcements and some member announces nothing, returns all members, as that member would.
+[[nodiscard]] std::vector<MemberId> qualified(std::vector<MemberId> members,
+                                              const FeatureDirectory& features,
+                                              const Requirement& required);
 
 }  // namespace gossip

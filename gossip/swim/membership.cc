@@ -40,6 +40,7 @@ void Membership::remove(MemberId id) {
   members_.erase(id);
   suspicions_.erase(id);
   news_.erase(id);
+  features_.set(id, {});
   std::erase(urgent_, id);
   if (probe_ && probe_->target == id) probe_.reset();
 }
@@ -71,7 +72,7 @@ void Membership::worsen(int by) { health_ = std::clamp(health_ + by, 0, kHealthM
 // --- messages ---
 
 Swim Membership::message(SwimKind kind, std::uint32_t number) const {
-  return {kind, number, {}, incarnation_, ready_, view(), {}};
+  return {kind, number, {}, incarnation_, ready_, view(), {}, sparse_ ? features_.digest() : 0};
 }
 
 // What it is accused of goes first: only it can refute.
@@ -91,6 +92,11 @@ void Membership::send(MemberId to, Swim message) {
   std::erase_if(message.news, [&](const News& news) {
     return news.member != to && leapt_.contains(news.member);
   });
+  for (News& news : message.news) {
+    const Member* subject = find(news.member);
+    const bool current = news.incarnation == (subject ? subject->incarnation : incarnation_);
+    news.features = sparse_ && current ? features_.of(news.member) : FeatureVersions{};
+  }
   output_.sends.push_back({to, std::move(message)});
 }
 

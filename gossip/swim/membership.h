@@ -32,6 +32,7 @@
 #include "crdt/base/instant.h"
 #include "crdt/base/rng.h"
 #include "gossip/protocol/member.h"
+#include "gossip/swim/feature_directory.h"
 #include "gossip/swim/news_queue.h"
 #include "gossip/swim/suspicion.h"
 
@@ -111,6 +112,10 @@ class Membership {
   void heard(crdt::Instant now, MemberId from, const Swim& message);
   void tick(crdt::Instant now);
   void set_ready(crdt::Instant now, bool ready);  // This member takes on duties, or no longer.
+  // Records the features of this member, or those that a linked member announced itself.
+  void set_features(MemberId member, const FeatureVersions& features) {
+    features_.set(member, features);
+  }
   // Members link with some others each: those they probe, and of all else they hear.
   void set_sparse(bool sparse) { sparse_ = sparse; }
 
@@ -120,6 +125,7 @@ class Membership {
   // --- what is believed ---
   [[nodiscard]] const std::map<MemberId, Member>& members() const { return members_; }
   [[nodiscard]] const Member* find(MemberId member) const;
+  [[nodiscard]] const FeatureDirectory& features() const { return features_; }
   [[nodiscard]] bool alive(MemberId member) const;
   [[nodiscard]] std::uint64_t incarnation() const { return incarnation_; }  // Keep it durably.
   [[nodiscard]] bool ready() const { return ready_; }
@@ -181,6 +187,7 @@ class Membership {
   [[nodiscard]] bool credible(MemberId from, Member& member, std::uint64_t claimed);
   void hear_claim(crdt::Instant now, MemberId from, Member& member, const Swim& message);
   void hear_news(crdt::Instant now, MemberId from, const News& news);
+  void learn_features(crdt::Instant now, const Member& member, const News& news);
   void hear_of_self(crdt::Instant now, MemberId from, const News& news);
   void hear_probe_for(crdt::Instant now, MemberId from, const Swim& message);
   void hear_ack(MemberId from, const Swim& message);
@@ -205,6 +212,7 @@ class Membership {
   std::size_t dead_ = 0;
   std::uint64_t digest_ = 0;
   NewsQueue news_;
+  FeatureDirectory features_;
 
   std::vector<MemberId> order_;  // Of random probes, drawn anew for each time round.
   std::size_t position_ = 0;

@@ -139,6 +139,7 @@ void Membership::hear_news(Instant now, MemberId from, const News& news) {
   Member* member = known(news.member);
   if (member == nullptr || news.incarnation < member->incarnation) return;
   if (news.incarnation - member->incarnation > kJumpMax) return output_.lied.push_back(from);
+  learn_features(now, *member, news);
   const bool newer = news.incarnation > member->incarnation;
   if (news.state == Liveness::kAlive) {
     if (!newer) return;
@@ -165,6 +166,14 @@ void Membership::hear_news(Instant now, MemberId from, const News& news) {
     tell(now, news);
   }
   if (dead) suspicions_.at(news.member).be_certain();
+}
+
+// A new incarnation may run another release, so it replaces what was known, even with nothing.
+void Membership::learn_features(Instant now, const Member& member, const News& news) {
+  if (!sparse_ || member.linked) return;
+  const bool newer = news.incarnation > member.incarnation;
+  if (!newer && !features_.of(news.member).empty()) return;
+  if (features_.set(news.member, news.features) && !newer) tell(now, news_of(news.member, member));
 }
 
 void Membership::hear_of_self(Instant now, MemberId from, const News& news) {
@@ -218,7 +227,9 @@ void Membership::hear_nack(Instant now, const Swim& message) {
 // --- views ---
 
 void Membership::compare_views(Instant now, MemberId from, const Swim& message) {
-  if (message.view == view() || !news_.empty() || view_at_ > now) return;
+  const bool same_features =
+      message.feature_view == 0 || message.feature_view == features_.digest();
+  if ((message.view == view() && same_features) || !news_.empty() || view_at_ > now) return;
   Swim all = this->message(SwimKind::kView);
   all.news.push_back(own_news());
   for (const auto& [id, member] : members_) {
@@ -239,7 +250,9 @@ void Membership::answer_view(MemberId from, const Swim& message) {
     const bool better =
         said == theirs.end() || said->second->incarnation < member.incarnation ||
         (said->second->incarnation == member.incarnation && said->second->state < member.state);
-    if (better) answer.news.push_back(news_of(id, member));
+    const bool lacks_features = !better && message.feature_view != 0 &&
+                                said->second->features.empty() && !features_.of(id).empty();
+    if (better || lacks_features) answer.news.push_back(news_of(id, member));
   }
   if (!answer.news.empty()) send(from, std::move(answer));
 }

@@ -214,8 +214,8 @@ crdt::Result<void> Run::copy() {
 crdt::Result<void> Run::idle() {
   if (options_.idle_seconds <= 0) return {};
   progress_.part("idle peers, for half a minute and the time that is measured");
-  // Once each peer has told all others that it is ready.
-  const auto ready_at = linked_at_ + gossip::Peer::kReadyAfter + std::chrono::seconds(5);
+  // Lets membership updates and the closing of spare links finish first.
+  const auto ready_at = linked_at_ + std::chrono::seconds(35);
   std::this_thread::sleep_for(ready_at - read_clock().steady);
   const auto sealed = sealed_octets();
   if (!sealed) return sealed.error();

@@ -30,13 +30,20 @@ struct DocumentContext {
   size @2 :UInt64;
 }
 
+struct Feature {
+  name @0 :Data;
+  version @1 :UInt16;
+  flags @2 :UInt32;
+}
+
 struct News {
   member @0 :UInt64;
   incarnation @1 :UInt64;  # Not 0.
   by @2 :UInt64;
   state @3 :UInt8;  # 0 alive, 1 suspect, 2 dead.
   ready @4 :Bool;
-  reason @5 :Data;
+  features @5 :List(Feature);  # Absent: unknown to the sender.
+  reason @6 :Data;
 }
 
 struct Message {
@@ -50,7 +57,8 @@ struct Message {
       keepDays @39 :UInt16;  # 0 where it was not said.
       signingMark @53 :UInt64;  # 0 where it was not said.
       clusterMark @54 :UInt64;  # 0 where it was not said.
-      zone @72 :Data;
+      features @61 :List(Feature);  # Absent: none.
+      zone @74 :Data;
     }
     resume :group {
       scan @4 :UInt32;
@@ -60,14 +68,14 @@ struct Message {
       items @49 :UInt32;  # 0: not said.
       bareSymbols @52 :Bool;  # Understood in a survey.
       takesMissed @58 :Bool;
-      size @73 :UInt64;
+      size @75 :UInt64;
     }
     linked :group {
       runs @6 :List(UInt64);
       catchingUp @26 :Bool;
       feed @41 :UInt8;  # 0 all, 1 branches, 2 grafted.
       doubled @55 :Bool;
-      zones @74 :List(UInt64);
+      zones @76 :List(UInt64);
     }
     offer :group {
       scan @7 :UInt32;
@@ -77,24 +85,24 @@ struct Message {
       sources @11 :List(Cursor);
       documents @12 :List(DocumentHash);
       records @13 :List(Data);
-      sum @61 :UInt64;
+      sum @63 :UInt64;
     }
     expand :group {
       scan @14 :UInt32;
       from @38 :UInt64;  # Not said where offers come one at a time.
-      size @62 :UInt32;
+      size @64 :UInt32;
     }
     resolved :group {
       scan @15 :UInt32;
       to @16 :UInt64;
-      sum @63 :UInt64;
+      sum @65 :UInt64;
     }
     want :group {
       documents @17 :List(DocumentContext);
       records @18 :List(Data);
       storedFour @50 :Bool;  # Retired: as stores up to format 4 held them.
       stored @56 :Bool;  # Whole documents may come as they are stored.
-      size @64 :UInt32;
+      size @66 :UInt32;
     }
     fragment :group {
       key @19 :Data;
@@ -104,19 +112,19 @@ struct Message {
       storedFour @51 :Bool;  # Retired, too.
       stored @57 :Bool;  # Said only to who said so.
       missed @59 :Bool;  # The same.
-      sum @65 :UInt64;
+      sum @67 :UInt64;
     }
     records :group {
       records @23 :List(Record);
       missed @60 :Bool;  # Said only to who said so.
-      sum @66 :UInt64;
+      sum @68 :UInt64;
     }
     ping @24 :Void;
     pong @25 :Void;
     lacking :group {
       documents @27 :List(Data);
       records @28 :List(Data);
-      reason @67 :Data;
+      reason @69 :Data;
     }
     swim :group {
       kind @29 :UInt8;  # 0 probe, 1 ack, 2 probe for, 3 nack, 4 news, 5 view.
@@ -126,21 +134,22 @@ struct Message {
       ready @33 :Bool;
       view @34 :UInt32;
       news @35 :List(News);
-      load @68 :UInt16;
+      featureView @62 :UInt32;  # 0: not sent.
+      load @70 :UInt16;
     }
     inquiry :group {
       origin @42 :UInt64;
       number @43 :UInt32;
       seq @44 :UInt64;
-      reason @70 :Data;
+      reason @72 :Data;
     }
     holding :group {
       origin @45 :UInt64;
       number @46 :UInt32;
       head @47 :UInt64;
       members @48 :List(UInt64);
-      reason @71 :Data;
+      reason @73 :Data;
     }
-    farewell @69 :Void;
+    farewell @71 :Void;
   }
 }

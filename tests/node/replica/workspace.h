@@ -6,7 +6,6 @@
 #include <optional>
 #include <vector>
 
-#include "gossip/peer/peer.h"
 #include "tests/support/little_slack.h"
 #include "tests/support/replica_cluster.h"
 
@@ -15,7 +14,7 @@ namespace tests {
 struct Workspace {
   explicit Workspace(std::size_t nodes, std::uint64_t seed = 1) : cluster(nodes, seed, options()) {
     cluster.settle();
-    cluster.pass(gossip::Peer::kReadyAfter + std::chrono::seconds(5));
+    cluster.pass(std::chrono::seconds(5));
   }
 
   ReplicaCluster::Options options() {

@@ -1,0 +1,26 @@
+#include "gossip/swim/readiness.h"
+
+namespace gossip {
+
+void Readiness::update(crdt::Instant now, const Observation& seen) {
+  wake_at_.reset();
+  const auto reached = [&](crdt::Instant deadline) {
+    if (now < deadline) wake_at_ = deadline;
+    return now >= deadline;
+  };
+  if (!started_at_) started_at_ = now;
+  working_ = false;
+  if (!seen.eligible) return announced_at_.reset();
+  if (!seen.caught_up) {
+    if (!behind_since_) behind_since_ = now;
+    if (announced_at_ && reached(*behind_since_ + kGrace)) announced_at_.reset();
+    return;
+  }
+  behind_since_.reset();
+  if (!announced_at_ && (seen.heard_all || reached(*started_at_ + kStartupWait))) {
+    announced_at_ = now;
+  }
+  working_ = announced_at_ && reached(*announced_at_ + kHandover);
+}
+
+}  // namespace gossip

@@ -1,0 +1,114 @@
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <set>
+
+#include "gossip/protocol/wire.h"
+#include "tests/support/gossip/mesh.h"
+
+namespace gossip::ownership_test {
+namespace {
+
+using namespace std::chrono_literals;
+using testing::ElementsAre;
+
+// Returns the nodes from `first` on that own some key. Expects exactly one owner for each key.
+std::set<std::size_t> owners(test::Mesh& mesh, const Requirement& required, std::size_t first = 0) {
+  std::set<std::size_t> found;
+  for (int key = 0; key < 60; ++key) {
+    int count = 0;
+    for (std::size_t node = first; node < mesh.size(); ++node) {
+      if (!mesh.peer(node).on_duty(std::to_string(key), required)) continue;
+      found.insert(node);
+      ++count;
+    }
+    EXPECT_EQ(count, 1) << "key " << key;
+  }
+  return found;
+}
+
+void restart_with(test::Mesh& mesh, std::size_t node, const FeatureVersions& features) {
+  Config config = mesh.config(node);
+  config.features = features;
+  ++config.starts;
+  mesh.restart(node, config);
+  mesh.pass(5s);
+}
+
+TEST(Ownership, IsSettledSoonAfterAStartAndAfterAFailure) {
+  test::Mesh mesh(3, 1);
+  mesh.pass(1s);
+  EXPECT_THAT(owners(mesh, {}), ElementsAre(0, 1, 2));
+  mesh.isolate(0);
+  mesh.pass(2s);
+  EXPECT_THAT(owners(mesh, {}, 1), ElementsAre(1, 2));
+}
+
+TEST(Ownership, GoesToThePeerThatReachesBothEndsOfABrokenLink) {
+  test::Mesh mesh(3, 1);
+  mesh.pass(5s);
+  mesh.cut(0, 1);
+  mesh.pass(10s);
+  EXPECT_THAT(owners(mesh, {}), ElementsAre(2));
+}
+
+TEST(Ownership, FollowsUpgradesAndDowngrades) {
+  test::Mesh mesh(3, 1);
+  restart_with(mesh, 0, {{"poll", 1}});
+  restart_with(mesh, 1, {{"poll", 1}});
+  EXPECT_THAT(owners(mesh, {"poll"}), ElementsAre(0, 1));
+  EXPECT_FALSE(mesh.peer(0).all_support("poll", 1));
+  restart_with(mesh, 2, {{"poll", 2}});
+  EXPECT_THAT(owners(mesh, {"poll"}), ElementsAre(2));
+  EXPECT_TRUE(mesh.peer(2).all_support("poll", 1));
+  EXPECT_FALSE(mesh.peer(2).all_support("poll", 2));
+  restart_with(mesh, 2, {});
+  EXPECT_THAT(owners(mesh, {"poll"}), ElementsAre(0, 1));
+}
+
+TEST(Ownership, OfOlderWorkIncludesAllPeersUntilAllAnnounceFeatures) {
+  test::Mesh mesh(3, 1);
+  restart_with(mesh, 0, {{"board", 1}});
+  restart_with(mesh, 1, {{"other", 1}});
+  EXPECT_THAT(owners(mesh, {"board", true}), ElementsAre(0, 1, 2));
+  restart_with(mesh, 2, {{"board", 1}});
+  EXPECT_THAT(owners(mesh, {"board", true}), ElementsAre(0, 2));
+}
+
+// Removes what a release without feature announcements would neither read nor send.
+crdt::Bytes without_features(crdt::BytesView frame) {
+  crdt::HeardNames names;
+  auto read = read_frame(frame, names);
+  crdt::Bytes out;
+  for (Message& message : read.value().messages) {
+    if (auto* hello = std::get_if<Hello>(&message)) hello->features.clear();
+    if (auto* swim = std::get_if<Swim>(&message)) {
+      swim->feature_view = 0;
+      for (News& news : swim->news) news.features.clear();
+    }
+    out += encode(message);
+  }
+  return out;
+}
+
+TEST(Ownership, InASparseClusterSurvivesOlderPeersThatDropAnnouncements) {
+  test::Mesh mesh(20, 1, [](std::size_t, Config& config) { config.mesh_max = 4; });
+  std::size_t upgraded = 0;
+  mesh.tap([&](std::size_t from, std::size_t to, crdt::BytesView frame) {
+    return from < upgraded && to < upgraded ? crdt::Bytes(frame) : without_features(frame);
+  });
+  mesh.pass(10s);
+  while (upgraded < mesh.size()) {
+    const std::size_t node = upgraded++;
+    restart_with(mesh, node, {{"poll", node < 3 ? 2 : 1}});
+  }
+  mesh.pass(30s);
+  ASSERT_LT(mesh.peer(0).reach().linked, mesh.size() - 1);
+  EXPECT_THAT(owners(mesh, {"poll"}), ElementsAre(0, 1, 2));
+  for (std::size_t node = 0; node < mesh.size(); ++node) {
+    EXPECT_TRUE(mesh.peer(node).all_support("poll", 1)) << node;
+  }
+}
+
+}  // namespace
+}  // namespace gossip::ownership_test
