@@ -86,6 +86,18 @@ std::uint64_t Repository::usable(const Cursor& cursor) {
   return std::min({cursor.seq, end.value_or(head_), head_});
 }
 
+std::optional<std::uint64_t> Repository::feature_cursor(std::string_view feature) {
+  const auto sealed = txn_->get(keyspace::feature_cursor(feature));
+  if (!sealed) return std::nullopt;
+  const Result<BytesView> value = open_value(*sealed);
+  if (!value) return std::nullopt;
+  return std::min(ByteReader(*value).number(), head_);
+}
+
+void Repository::set_feature_cursor(std::string_view feature, std::uint64_t seq) {
+  txn_->put(keyspace::feature_cursor(feature), seal_value(big_endian(seq)));
+}
+
 Cursor Repository::cursor(BytesView peer) {
   const auto sealed = txn_->get(keyspace::cursor(peer));
   return sealed ? read_cursor(*sealed) : Cursor{};

@@ -176,6 +176,9 @@ class Repository {
   // How far `cursor`, which a peer claims to cover of this store, still holds: an unknown run
   // counts as 0, a known one is cut to where it ended.
   [[nodiscard]] std::uint64_t usable(const Cursor& cursor);
+  // A local reader's saved position in this log. Returns nothing if it is absent or corrupt.
+  [[nodiscard]] std::optional<std::uint64_t> feature_cursor(std::string_view feature);
+  void set_feature_cursor(std::string_view feature, std::uint64_t seq);
 
   // --- retention ---
   // Records below it are not held, whatever rows there still are: they are refused, not found, not

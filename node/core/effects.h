@@ -64,6 +64,7 @@ struct ApiCall {
   std::string installation;  // The workspace (T...) or organisation (E...) whose token it takes.
   std::string_view method;   // Static: "chat.postMessage".
   crdt::Bytes body;          // JSON.
+  std::string token{};       // Empty selects the configured bot token.
 
   bool operator==(const ApiCall&) const = default;
 };

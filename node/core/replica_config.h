@@ -2,11 +2,17 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "gossip/protocol/config.h"
 #include "node/core/admin_token.h"
+
+namespace slack {
+class Feature;
+}
 
 namespace node {
 
@@ -32,6 +38,8 @@ struct ReplicaConfig {
   std::chrono::milliseconds reply_hold_max{25};
   RetentionConfig retention;
   bool slack_calls = false;  // Whether calls of Slack's Web API can be made: a token is configured.
+  // Creates the features to run. Empty selects slack::make_features().
+  std::function<std::vector<std::unique_ptr<slack::Feature>>()> make_features;
 };
 
 }  // namespace node

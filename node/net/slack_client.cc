@@ -46,7 +46,7 @@ void SlackClient::call(ApiCall call) {
   request.method = "POST";
   request.url = base_url_ + std::string(call.method);
   request.headers.emplace_back("Content-Type", body.content_type);
-  request.bearer_token = token_;
+  request.bearer_token = call.token.empty() ? token_ : call.token;
   request.body = std::move(body.bytes);
   request.timeout = timeout_;
   web_.send(std::move(request), [this, id = call.call](WebResult result) {

@@ -1,4 +1,4 @@
-#include "node/state/retention.h"
+#include "node/replica/retention.h"
 
 #include <algorithm>
 #include <iterator>
@@ -6,72 +6,53 @@
 #include "crdt/base/request_id.h"
 #include "crdt/document/edit.h"
 #include "crdt/types/handled_set.h"
-#include "node/replica/impl.h"
+#include "node/state/retention.h"
 #include "slack/incident/model/purge.h"
 
 namespace node {
 
 using namespace std::chrono_literals;
 
-std::optional<crdt::WallTime> slack_time(const SlackClock& clock, const crdt::Now& now) {
-  const auto ahead = clock.ahead(now);
-  return ahead ? std::optional(now.wall - *ahead) : std::nullopt;
-}
-
-std::string date_text(crdt::WallTime time) {
-  using std::chrono::sys_days;
-  const auto days = std::chrono::floor<std::chrono::days>(time.time_since_epoch());
-  const std::chrono::year_month_day date{sys_days(days)};
-  const auto two = [](unsigned number) { return std::to_string(100 + number).substr(1); };
-  return std::to_string(static_cast<int>(date.year())) + "-" +
-         two(static_cast<unsigned>(date.month())) + "-" + two(static_cast<unsigned>(date.day()));
-}
-
-// Requests may come to other peers alone: what these changed carries Slack's time, too. One stamp
-// may be of a clock that is fast, a peer may lie, and what is forgotten stays so: this peer's own
-// clock has a word, too.
-std::optional<crdt::WallTime> Replica::Impl::slack_now(const crdt::Now& now) const {
-  const crdt::WallTime said = slack_time(slack_clock_, now).value_or(newest_made_);
+// Returns a lower bound on Slack's time. Replicated records supply it if no request reaches this
+// peer. Purging is irreversible and a timestamp can be wrong, so the local clock caps the result.
+std::optional<crdt::WallTime> Retention::slack_now(const crdt::Now& now) const {
+  const crdt::WallTime said = slack_time(core_.slack_clock, now).value_or(core_.newest_record);
   if (said == crdt::WallTime{}) return std::nullopt;
   return std::min(said, now.wall);
 }
 
-crdt::Now Replica::Impl::by_slack(const crdt::Now& now) const {
-  return {now.steady, slack_time(slack_clock_, now).value_or(now.wall)};
-}
-
-// What is younger than Slack may still ask about, no honest peer forgets. Whom nobody told Slack's
-// time of late is a day more lenient: to refuse an honest peer's horizon costs the link with it. It
-// goes by its own clock then: what peers' records say is what a peer that lies says.
-void Replica::Impl::tell_horizon_limit(const crdt::Now& now) {
+// No correct peer purges what Slack may still retry. Without recent Slack timestamps the limit is
+// the local clock plus a day, because refusing a correct peer's cutoff closes the link to it.
+void Retention::limit_cutoff(const crdt::Now& now) {
   constexpr std::chrono::hours kDay{24};
   const std::chrono::seconds youngest =
-      std::min<std::chrono::seconds>(std::chrono::hours(1), config_.retention.keep / 2);
-  const auto stamped = slack_time(slack_clock_, now);
+      std::min<std::chrono::seconds>(std::chrono::hours(1), core_.config.retention.keep / 2);
+  const auto stamped = slack_time(core_.slack_clock, now);
   const crdt::WallTime time = stamped.value_or(now.wall + kDay);
-  peer_->limit_horizon({time - youngest, time + kDay});
+  core_.peer->limit_horizon({time - youngest, time + kDay});
 }
 
-void Replica::Impl::tend_retention(const crdt::Now& now) {
-  if (!peer_ || now.steady < retention_at_) return;
-  retention_at_ = now.steady + config_.retention.look_every;
-  tell_horizon_limit(now);
-  tend_forgotten(now);
+void Retention::tick(const crdt::Now& now) {
+  if (!core_.peer || now.steady < check_at_) return;
+  check_at_ = now.steady + core_.config.retention.look_every;
+  limit_cutoff(now);
+  repeat_purges(now);
   const auto slack_says = slack_now(now);
   // A slip in one configuration must not take from all peers what the others keep.
-  const std::chrono::seconds keep =
-      std::max<std::chrono::seconds>(config_.retention.keep, 24h * peer_->keep_days_max());
+  const std::chrono::seconds keep = std::max<std::chrono::seconds>(
+      core_.config.retention.keep, 24h * core_.peer->keep_days_max());
   const crdt::WallTime before = slack_says.value_or(now.wall) - keep;
-  const auto oldest = repository_.oldest_record();
+  const auto oldest = core_.repository.oldest_record();
   const auto is_due = [&](crdt::WallTime until) {
     return oldest && *oldest < until &&
-           repository_.horizon().before() + config_.retention.step <= until;
+           core_.repository.horizon().before() + core_.config.retention.step <= until;
   };
   const bool due = is_due(before);
   // Two steps late: what one look or a quiet night delays is nothing to tell of.
-  waits_for_slack_ = !slack_time(slack_clock_, now) && (!due || !slack_says) &&
-                     is_due(now.wall - keep - 2 * config_.retention.step);
-  std::vector<std::string> missing = due ? peer_->missing(census_) : std::vector<std::string>();
+  waits_for_slack_ = !slack_time(core_.slack_clock, now) && (!due || !slack_says) &&
+                     is_due(now.wall - keep - 2 * core_.config.retention.step);
+  std::vector<std::string> missing =
+      due ? core_.peer->missing(census_) : std::vector<std::string>();
   std::sort(missing.begin(), missing.end());
   // Who is only a moment behind at one look is nobody to tell of.
   waits_for_.clear();
@@ -80,66 +61,70 @@ void Replica::Impl::tend_retention(const crdt::Now& now) {
   missing_ = std::move(missing);
   if (!due || !missing_.empty()) return;
   census_ = {};
-  if (slack_says && why_unfit().empty() && peer_->on_duty(crdt::kHorizonKey)) {
-    move_horizon(now, before, keep);
+  if (slack_says && core_.why_unfit().empty() && core_.peer->on_duty(crdt::kHorizonKey)) {
+    move_cutoff(now, before, keep);
   }
 }
 
-// What a peer that was away made of a channel before it was forgotten, and fields that somebody
-// wrote to a task while it went.
-void Replica::Impl::tend_forgotten(const crdt::Now& now) {
+// Purges data that arrived after its channel was purged, from an absent peer or a concurrent write.
+void Retention::repeat_purges(const crdt::Now& now) {
   constexpr int kPurgesMax = 8;  // At one look: each may write a document.
-  if (!why_unfit().empty()) return;
+  if (!core_.why_unfit().empty()) return;
   int looks = 0;
-  const auto& documents = repository_.horizon().documents();
+  const auto& documents = core_.repository.horizon().documents();
   // On from where the last look ended: what is never done with must not keep others waiting.
   auto next = documents.upper_bound(purged_last_);
   for (std::size_t seen = 0; seen < documents.size() && looks < kPurgesMax; ++seen) {
     if (next == documents.end()) next = documents.begin();
     const auto& [key, before] = *next++;
-    const auto touched = repository_.last_touched(key);
-    if (!touched || *touched == 0 || purged_[key] == *touched || !peer_->on_duty(key)) continue;
+    const auto touched = core_.repository.last_touched(key);
+    if (!touched || *touched == 0 || purged_[key] == *touched || !core_.peer->on_duty(key))
+      continue;
     ++looks;
     purged_last_ = key;
     if (!purge(now, key, before)) continue;
-    if (const auto last = repository_.last_touched(key)) purged_[key] = *last;
+    if (const auto last = core_.repository.last_touched(key)) purged_[key] = *last;
   }
 }
 
 // Whether nothing is left to be purged there.
-bool Replica::Impl::purge(const crdt::Now& now, const std::string& key, crdt::WallTime before) {
-  const auto document = repository_.document(key);
+bool Retention::purge(const crdt::Now& now, const std::string& key, crdt::WallTime before) {
+  const auto document = core_.repository.document(key);
   if (!document) return false;
   const auto slack_says = slack_now(now).value_or(crdt::WallTime{});
-  const std::string row = std::to_string(repository_.head());
-  crdt::Edit edit(**document, self_, {crdt::request_id_of({"purge", key, row}), ""},
-                  {now.wall.time_since_epoch().count()}, repository_.previous_context(key));
+  const std::string row = std::to_string(core_.repository.head());
+  crdt::Edit edit(**document, core_.self, {crdt::request_id_of({"purge", key, row}), ""},
+                  {now.wall.time_since_epoch().count()}, core_.repository.previous_context(key));
   slack::incident::purge_tasks(edit, before);
   const std::size_t marks = crdt::expire_all_handled(edit, {slack_says.time_since_epoch().count()});
   if (edit.empty()) return marks == 0;
   const crdt::Change change{{{key, edit.finish()}}, {}};
-  const auto outcome = repository_.apply(change);
+  const auto outcome = core_.commit(change);
   if (!outcome || outcome->seq == 0) return false;
-  peer_->push(outcome->seq, change);
   return marks == 0;
 }
 
-void Replica::Impl::move_horizon(const crdt::Now& now, crdt::WallTime before,
-                                 std::chrono::seconds keep) {
+void Retention::move_cutoff(const crdt::Now& now, crdt::WallTime before,
+                            std::chrono::seconds keep) {
   const std::string key(crdt::kHorizonKey);
-  const auto document = repository_.document(key);
+  const auto document = core_.repository.document(key);
   if (!document) return;  // Damaged, and being healed.
   const std::string since = std::to_string(before.time_since_epoch().count());
-  crdt::Edit edit(**document, self_, {crdt::request_id_of({"horizon", since}), ""},
-                  {now.wall.time_since_epoch().count()}, repository_.previous_context(key));
+  crdt::Edit edit(**document, core_.self, {crdt::request_id_of({"horizon", since}), ""},
+                  {now.wall.time_since_epoch().count()}, core_.repository.previous_context(key));
   crdt::move_horizon(edit, before);
   const crdt::Change change{{{key, edit.finish()}}, {}};
-  const auto outcome = repository_.apply(change);
+  const auto outcome = core_.commit(change);
   if (!outcome || outcome->seq == 0) return;
-  peer_->push(outcome->seq, change);
-  note(Level::kInfo, {},
-       "every peer has had them: events and answers of more than " +
-           std::to_string(keep / std::chrono::hours(24)) + " days ago are forgotten");
+  core_.note(Level::kInfo, {},
+             "every peer has had them: events and answers of more than " +
+                 std::to_string(keep / std::chrono::hours(24)) + " days ago are forgotten");
+}
+
+RetentionStatus Retention::status() const {
+  const crdt::Horizon& horizon = core_.repository.horizon();
+  return {core_.config.retention.keep,      horizon.before(), horizon.documents().size(),
+          core_.repository.oldest_record(), waits_for_,       waits_for_slack_};
 }
 
 }  // namespace node

@@ -125,9 +125,6 @@ void add_peers(Exposition& out, const std::vector<PeerStatus>& peers) {
 std::string help_of(std::string_view counter) {
   static const std::map<std::string_view, std::string> kHelp{
       {"admin_refused", "Requests at the admin address without a known token."},
-      {"boards_deleted", "Boards that were deleted in Slack."},
-      {"boards_posted", "Boards that were posted."},
-      {"boards_updated", "Boards that were drawn anew."},
       {"changes", "Changes made here."},
       {"compared_differed", "Comparisons with another peer that found a difference."},
       {"compared_octets", "Octets that comparisons with other peers took."},
@@ -176,7 +173,9 @@ std::string to_prometheus(const Status& status) {
   if (status.system) add_system(out, *status.system);
   add_peers(out, status.peers);
   for (const auto& [name, value] : status.counters) {
-    out.add(name + "_total", value, help_of(name));
+    const auto help = status.counter_help.find(name);
+    out.add(name + "_total", value,
+            help == status.counter_help.end() ? help_of(name) : help->second);
   }
   return out.take();
 }

@@ -14,6 +14,13 @@ void count(slack::JsonWriter& json, std::string_view name, std::uint64_t value) 
   json.key(name).number(static_cast<std::int64_t>(value));
 }
 
+void write_features(slack::JsonWriter& json, const gossip::FeatureVersions& features) {
+  if (features.empty()) return;
+  json.key("features").begin_object();
+  for (const auto& [name, version] : features) count(json, name, version);
+  json.end_object();
+}
+
 void write(slack::JsonWriter& json, const SystemFacts& system) {
   json.begin_object();
   count(json, "store_bytes", system.store_bytes);
@@ -50,6 +57,7 @@ void write(slack::JsonWriter& json, const gossip::PeerStatus& peer) {
   if (peer.letter != 0) json.field("letter", std::string_view(&peer.letter, 1));
   if (!peer.software.empty()) json.field("software", peer.software);
   if (peer.keep_days > 0) json.key("retention_days").number(peer.keep_days);
+  write_features(json, peer.features);
   json.field("public_key", gossip::to_hex(peer.public_key));
   json.end_object();
 }
@@ -74,6 +82,11 @@ void write(slack::JsonWriter& json, const BoardStatus& boards) {
   json.key("kept").boolean(boards.kept);
   if (!boards.kept) json.field("why_not", "no bot token is configured");
   count(json, "waiting", boards.waiting);
+  if (!boards.missing_scopes.empty()) {
+    json.key("missing_scopes").begin_array();
+    for (const std::string& scope : boards.missing_scopes) json.string(scope);
+    json.end_array();
+  }
   if (!boards.refused.empty()) {
     json.key("refused").begin_object();
     for (const auto& [where, error] : boards.refused) json.field(where, error);
@@ -138,6 +151,7 @@ std::string to_json(const Status& status) {
     for (const std::string& refusal : status.roster_refused) json.string(refusal);
     json.end_array();
   }
+  write_features(json, status.features);
   json.key("retention");
   write(json, status.retention);
   json.key("boards");

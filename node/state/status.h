@@ -13,6 +13,7 @@
 #include "crdt/repository/repository.h"
 #include "gossip/peer/peer.h"
 #include "node/core/event.h"
+#include "slack/feature/backlog.h"
 
 namespace node {
 
@@ -45,11 +46,8 @@ struct RetentionStatus {
   bool waits_for_slack = false;          // Or it is not known, for want of requests, whether it is.
 };
 
-// The boards in Slack, as this peer has to do with them: node/state/board.h.
-struct BoardStatus {
-  bool kept = false;        // A token is configured.
-  std::size_t waiting = 0;  // Channels whose board is not known to be as it should.
-  std::map<std::string, std::string> refused;  // An installation or a channel, and Slack's word.
+struct BoardStatus : slack::Backlog {
+  bool kept = false;  // This peer has a bot token and can write to its store.
 };
 
 struct Status {
@@ -78,7 +76,9 @@ struct Status {
   RetentionStatus retention;
   BoardStatus boards;
   std::optional<SystemFacts> system;
-  std::map<std::string, std::uint64_t> counters;  // By name.
+  std::map<std::string, std::uint64_t> counters;    // By name.
+  std::map<std::string, std::string> counter_help;  // For the counters that features declare.
+  gossip::FeatureVersions features;
 };
 
 [[nodiscard]] std::string to_json(const Status& status);

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "slack/inbound/slash_command.h"
 #include "slack/text/json_reader.h"
 
 namespace slack {
@@ -29,6 +30,7 @@ Request parse_interaction(std::string_view text, crdt::WallTime signed_at) {
 
   ButtonPress press;
   press.block_id = string_at(actions->front(), "block_id");
+  press.action_id = string_at(actions->front(), "action_id");
   SlashCommand& command = press.command;
   command.text = string_at(actions->front(), "value");
   command.team_id = id_in(*payload, "team");
@@ -41,6 +43,7 @@ Request parse_interaction(std::string_view text, crdt::WallTime signed_at) {
   command.command = kCommandName;
   command.signed_at = signed_at;
   if (command.text.empty() || press.block_id.empty()) return UnknownEvent{std::move(type)};
+  if (auto rejection = validate_ids(command)) return *std::move(rejection);
   // A retry repeats all of the payload.
   const std::string trigger = string_at(*payload, "trigger_id");
   command.id = crdt::request_id_of({string_at(*payload, "api_app_id"), command.installation(),

@@ -1,14 +1,5 @@
-// Request: from the bytes of one HTTP request to what Slack meant by it, or to the status that
-// refuses.
-//
-// Shape    form bodies are slash commands and pressed buttons, JSON bodies are events; all paths
-//          take all, because an operator may give Slack one URL for everything.
-// Laws     nothing is believed before its signature is verified over the raw bytes. The one
-//          exception is Slack's `ssl_check=1`, which may come unsigned: it is answered, and all
-//          else that its body says is discarded.
-// Errors   Rejection with 401 (signature), 400 (malformed), 404 (path), 405 (method). An unknown
-//          kind of event is no error: Slack adds new ones.
-// Source   docs.slack.dev: verifying requests, slash commands, the Events API.
+// The requests that Slack sends, independent of the transport that delivered them.
+// Reference: docs.slack.dev, "Slash commands", "Interactivity" and "Events API".
 #pragma once
 
 #include <cstdint>
@@ -33,16 +24,6 @@ inline constexpr std::string_view kCommandName = "/ir";
 // Slack's ids have 9 to 11 characters; they become parts of keys and paths.
 inline constexpr std::size_t kSlackIdCharsMax = 32;
 
-// Views into the exchange: valid while it is.
-struct HttpRequest {
-  std::string_view method;
-  std::string_view target;  // A query is ignored.
-  std::string_view content_type;
-  Header timestamp;
-  Header signature;
-  std::string_view body;
-};
-
 // What of a slash command is used.
 struct SlashCommand {
   std::string team_id;
@@ -66,7 +47,8 @@ struct SlashCommand {
 // A button of a message. What it does is a command like any other, its value the text.
 struct ButtonPress {
   SlashCommand command;
-  std::string block_id;  // What was shown beside it: slack/incident/model/click.h.
+  std::string block_id;   // What was shown beside it: slack/incident/model/click.h.
+  std::string action_id;  // Selects the feature that handles the press.
 };
 
 // Slack asks whether this URL is ours; the answer repeats the challenge.
@@ -109,11 +91,17 @@ struct Rejection {
 using Request = std::variant<SlashCommand, ButtonPress, UrlVerification, SslCheck, EventCallback,
                              AppRateLimited, UnknownEvent, Rejection>;
 
-// Whether `target` is one of Slack's paths; others belong to other handlers.
-[[nodiscard]] bool is_slack_path(std::string_view target);
+// Identifies a request that may change data.
+struct RequestOrigin {
+  crdt::RequestId id;        // The same for every delivery of the request.
+  std::string_view user;     // Empty for an event.
+  crdt::WallTime signed_at;  // When Slack sent it.
+};
 
-// `now` is this peer's wall clock, which judges the age of the signature and nothing else.
-[[nodiscard]] Request parse_request(const HttpRequest& http, Verifier& verifier,
-                                    crdt::WallTime now);
+// Returns the command that was typed or that a button stands for, or nullptr.
+[[nodiscard]] const SlashCommand* command_in(const Request& request);
+
+// REQUIRES a SlashCommand, ButtonPress or EventCallback.
+[[nodiscard]] RequestOrigin request_origin(const Request& request);
 
 }  // namespace slack

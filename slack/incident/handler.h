@@ -1,9 +1,4 @@
-// Handler: one slash command against one channel's document: the entry point of everything Slack.
-//
-// Shape    the caller finds the document under document_key(), and the answer of a request that it
-//          handled before in its own request record; a new one goes through handle(). The caller
-//          then applies the delta and stores the records in one transaction, and only then replies.
-// Laws     pure: equal inputs give equal bytes. No delta means that nothing may be stored.
+// Runs one /ir command against a channel's document. Equal inputs give equal bytes.
 #pragma once
 
 #include <optional>
@@ -16,22 +11,34 @@
 #include "crdt/document/document.h"
 #include "crdt/document/dot.h"
 #include "crdt/document/version_vector.h"
+#include "slack/feature/outcome.h"
 #include "slack/inbound/request.h"
 #include "slack/incident/grammar/status_set.h"
+#include "slack/incident/model/channel_key.h"
 #include "slack/incident/model/click.h"
 #include "slack/incident/model/decide.h"
 
 namespace slack {
 
-struct HandlerContext {
-  crdt::ReplicaId self;
-  crdt::VersionVector previous;  // As crdt::Edit wants it.
+// What a command depends on besides its text and the document.
+struct CommandContext {
   crdt::WallTime now;
-  char letter = 'a';
-  bool split = false;       // A rostered peer is out of reach.
-  std::uint64_t event = 0;  // Numbers this replica's changes; the handled mark carries it.
+  char letter = 'a';                     // This peer's task-number suffix.
+  bool split = false;                    // Some peer is unreachable.
+  const incident::Seen* seen = nullptr;  // For a button press: what the board showed.
   const incident::StatusSet& statuses = incident::StatusSet::standard();
-  const incident::Seen* seen = nullptr;  // Of a pressed button: what stood beside it.
+};
+
+// REQUIRES an unused edit of the channel's document, with the command's id, author and time.
+[[nodiscard]] Outcome run_command(const SlashCommand& command, const CommandContext& context,
+                                  crdt::Edit edit);
+
+// The rest of this file runs a command without a replica, for benchmarks and tests.
+
+struct HandlerContext : CommandContext {
+  crdt::ReplicaId self;
+  crdt::VersionVector previous;  // See crdt::Edit.
+  std::uint64_t event = 0;       // The log row that the change will get.
 };
 
 struct HandlerResult {
@@ -44,20 +51,7 @@ struct HandlerResult {
   std::string detail;  // With a delta: what this replica did.
 };
 
-// "channel/<installation>/<channel>": a channel belongs to the installation that has the bot in it.
-[[nodiscard]] std::string document_key(const SlashCommand& command);
-
 [[nodiscard]] HandlerResult handle(const SlashCommand& command, const crdt::Document& document,
                                    HandlerContext context);
-
-// The JSON of a reply that was kept; an Error where these bytes are none.
-[[nodiscard]] crdt::Result<std::string> reply_again(std::string_view answer);
-
-// The answer to Slack's url_verification: {"challenge":"..."}.
-[[nodiscard]] std::string challenge_reply(const UrlVerification& verification);
-
-// An ephemeral message of plain text: for refusals that happen outside of handle(), such as a full
-// disk.
-[[nodiscard]] std::string plain_reply(std::string_view text);
 
 }  // namespace slack

@@ -5,7 +5,8 @@
 //          mentions only what is spelled "<...>", never a word of a user's that looks like a
 //          channel or an address.
 // Size     kBlocksMax blocks; Sections hold whole lines and stay under Slack's limits by
-//          themselves. Source   docs.slack.dev/reference/block-kit/blocks
+//          themselves.
+// Source   docs.slack.dev/reference/block-kit/blocks
 #pragma once
 
 #include <cstddef>

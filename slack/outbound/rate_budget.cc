@@ -14,7 +14,7 @@ using crdt::Instant;
 // Calls a minute: nine tenths of what Slack grants at the least. The rest is for the bursts of
 // whoever takes over, time and again where links flap.
 int per_minute(std::string_view method) {
-  if (method == kAddPin) return 18;
+  if (method == kAddPin || method == kRemovePin) return 18;
   if (method == kPostMessage || method == kPostEphemeral) return 90;
   return 45;
 }

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <nlohmann/json.hpp>
-#include <set>
 
 #include "slack/text/ascii.h"
 #include "slack/text/json_reader.h"
@@ -36,30 +36,35 @@ std::string ts_of(crdt::WallTime time) {
          std::to_string(kMicros + micros % kMicros).substr(1);
 }
 
-ApiVerdict verdict_of(const std::string& error) {
-  using Names = std::set<std::string_view>;
-  static const Names kNoMessage = {"message_not_found", "cant_update_message",
-                                   "cant_delete_message", "edit_window_closed"};
-  static const Names kNoChannel = {"channel_not_found",
-                                   "not_in_channel",
-                                   "is_archived",
-                                   "restricted_action",
-                                   "restricted_action_read_only_channel",
-                                   "method_not_supported_for_channel_type"};
-  static const Names kNoAccess = {"not_authed",    "invalid_auth",           "account_inactive",
-                                  "token_revoked", "token_expired",          "missing_scope",
-                                  "no_permission", "team_access_not_granted"};
-  static const Names kUnknown = {"internal_error", "fatal_error", "service_unavailable",
-                                 "request_timeout"};
-  if (error == "ratelimited" || error == "rate_limited") return ApiVerdict::kRateLimited;
-  if (error == "already_pinned") return ApiVerdict::kDone;
-  if (kNoMessage.contains(error)) return ApiVerdict::kNoMessage;
-  if (kNoChannel.contains(error)) return ApiVerdict::kNoChannel;
-  if (kNoAccess.contains(error)) return ApiVerdict::kNoAccess;
-  return kUnknown.contains(error) ? ApiVerdict::kUnknown : ApiVerdict::kRefused;
-}
-
 }  // namespace
+
+ApiVerdict classify_error(std::string_view error) {
+  using enum ApiVerdict;
+  static const std::map<std::string_view, ApiVerdict> kVerdicts = {
+      {"already_pinned", kDone},
+      {"no_pin", kDone},
+      {"not_pinned", kDone},
+      {"internal_error", kUnknown},
+      {"fatal_error", kUnknown},
+      {"service_unavailable", kUnknown},
+      {"request_timeout", kUnknown},
+      {"ratelimited", kRateLimited},
+      {"rate_limited", kRateLimited},
+      {"message_not_found", kNoMessage},
+      {"cant_update_message", kImmutable},
+      {"cant_delete_message", kImmutable},
+      {"compliance_exports_prevent_deletion", kImmutable},
+      {"edit_window_closed", kImmutable},
+      {"not_authed", kNoAccess},
+      {"invalid_auth", kNoAccess},
+      {"account_inactive", kNoAccess},
+      {"token_revoked", kNoAccess},
+      {"token_expired", kNoAccess},
+      {"missing_scope", kMissingScope},
+  };
+  const auto found = kVerdicts.find(error);
+  return found == kVerdicts.end() ? kRefused : found->second;
+}
 
 std::string post_arguments(std::string_view channel, const MessageText& text,
                            std::string_view effect) {
@@ -127,9 +132,12 @@ ApiOutcome read_answer(int status, std::string_view body) {
   }
   if (true_at(*answer, "ok")) return {ApiVerdict::kDone, {}, std::string(body)};
   std::string error = string_at(*answer, "error");
-  const ApiVerdict verdict = verdict_of(error);
+  const ApiVerdict verdict = classify_error(error);
   if (verdict == ApiVerdict::kDone) return {verdict, {}, std::string(body)};
-  return {verdict, error.empty() ? "an error without a name" : std::move(error), {}};
+  return {verdict,
+          error.empty() ? "an error without a name" : std::move(error),
+          {},
+          string_at(*answer, "needed")};
 }
 
 std::string posted_ts(std::string_view body) {

@@ -20,6 +20,7 @@ inline constexpr std::string_view kPostEphemeral = "chat.postEphemeral";
 inline constexpr std::string_view kUpdateMessage = "chat.update";
 inline constexpr std::string_view kDeleteMessage = "chat.delete";
 inline constexpr std::string_view kAddPin = "pins.add";
+inline constexpr std::string_view kRemovePin = "pins.remove";
 inline constexpr std::string_view kReadHistory = "conversations.history";
 
 // What a message says: a fallback in mrkdwn, and its blocks as a JSON array.
@@ -46,20 +47,24 @@ struct MessageText {
                                             std::string_view cursor);
 
 enum class ApiVerdict {
-  kDone,         // Or it was so before: pinned already.
-  kUnknown,      // No answer, or one of a server that failed: Slack may have done it.
-  kRateLimited,  // Not done; later it will be.
-  kNoMessage,    // There is no such message, or none that this app may change.
-  kNoChannel,    // The app is not in the channel, or nobody may write there any more.
-  kNoAccess,     // The token is worth nothing, or lacks a scope: true of the whole installation.
-  kRefused,      // Anything else: the same arguments would be refused again.
+  kDone,          // The call succeeded, or its result was already in place.
+  kUnknown,       // No response, or a server error. Slack may have executed the call.
+  kRateLimited,   // Not executed. Retry after the stated delay.
+  kNoMessage,     // The message does not exist.
+  kImmutable,     // The message exists, but the app can no longer edit or delete it.
+  kNoAccess,      // The token is invalid. Every call with it will fail.
+  kMissingScope,  // The token lacks a scope that this call needs.
+  kRefused,       // Any other error. It affects only this call, which may succeed later.
 };
 
 struct ApiOutcome {
   ApiVerdict verdict = ApiVerdict::kUnknown;
-  std::string error;  // Slack's word: "not_in_channel"; empty where it is done.
-  std::string body;   // As it came, where it is done.
+  std::string error;    // Slack's error code, such as "not_in_channel". Empty for kDone.
+  std::string body;     // The response body, for kDone.
+  std::string scope{};  // For kMissingScope: the scope that Slack asks for, if it names one.
 };
+
+[[nodiscard]] ApiVerdict classify_error(std::string_view error);
 
 // `status` is HTTP's; 0 where no answer came.
 [[nodiscard]] ApiOutcome read_answer(int status, std::string_view body);

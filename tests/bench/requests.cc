@@ -15,6 +15,7 @@
 #include "node/os/clock.h"
 #include "node/os/entropy.h"
 #include "node/replica/replica.h"
+#include "slack/inbound/http.h"
 #include "slack/inbound/request.h"
 #include "tests/bench/stopwatch.h"
 
@@ -104,9 +105,9 @@ void front(const Prepared& prepared) {
              }),
              "us", 0, "HMAC-SHA256, keyed once");
   bench::row("verify, form, fields, request id", microseconds_of([&](std::uint64_t i) {
-               keep(slack::parse_request(view_of(prepared.http[i % kAhead]), verifier, now));
+               keep(slack::read_http_request(view_of(prepared.http[i % kAhead]), verifier, now));
              }),
-             "us", 0, "slack::parse_request");
+             "us", 0, "slack::read_http_request");
 }
 
 void decide_and_answer() {

@@ -48,10 +48,11 @@ constexpr std::array<std::string_view, 9> kKeys{// '*' stands for a name, here a
                                                 "cluster/admins", "config/x",    "board/T1",
                                                 "persona/T1/U1",  "board/*",     "channel/*"};
 
-constexpr std::array<std::string_view, 20> kPaths{
-    "t/*/core", "t/*/text",   "t/*/status",  "t/*/who/U1",     "t/*/who/*", "n",       "b/posted/*",
-    "b/shown",  "b/intent/*", "b/pinned",    "value",          "who/*",     "token/*", "before",
-    "of/*",     "e/*/name",   "e/*/picture", "d/default/name", "t/*/other", "h/*"};
+constexpr std::array<std::string_view, 24> kPaths{
+    "t/*/core",   "t/*/text", "t/*/status",   "t/*/who/U1",  "t/*/who/*",   "n",
+    "b/posted/*", "b/shown",  "b/intent/*",   "b/pinned",    "value",       "who/*",
+    "token/*",    "before",   "of/*",         "e/*/name",    "e/*/picture", "d/default/name",
+    "t/*/other",  "h/*",      "b/updating/*", "b/retired/*", "b/unpin/*",   "b/failed/chat.update"};
 
 constexpr std::array<std::string_view, 7> kNames{// Beside ids like those that Muster makes.
                                                  "ann",

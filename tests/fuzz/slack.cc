@@ -2,6 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/document/document.h"
+#include "slack/inbound/http.h"
 #include "slack/inbound/request.h"
 #include "slack/incident/handler.h"
 #include "slack/text/json_reader.h"
@@ -50,7 +51,7 @@ FUZZ_TARGET(slack) {
         {kStamp, 1},
         {signature, 1},
         body};
-    const slack::Request parsed = slack::parse_request(request, verifier, kNow);
+    const slack::Request parsed = slack::read_http_request(request, verifier, kNow);
     if (const auto* command = std::get_if<slack::SlashCommand>(&parsed)) {
       handle(*command, document, event);
     }

@@ -27,6 +27,9 @@ node::ApiAnswer LittleSlack::answer(const node::ApiCall& call) {
 
 std::string LittleSlack::perform(const node::ApiCall& call) {
   const json asked = json::parse(call.body);
+  for (const std::string& key : {std::string(call.method), asked.value("channel", "")}) {
+    if (errors.contains(key)) return json{{"ok", false}, {"error", errors[key]}}.dump();
+  }
   std::vector<LittleMessage>& messages = channels_[asked["channel"]];
   if (call.method == "conversations.history") {
     json found = json::array();
@@ -52,6 +55,7 @@ std::string LittleSlack::perform(const node::ApiCall& call) {
   if (message == messages.end()) return R"({"ok":false,"error":"message_not_found"})";
   if (call.method == "chat.delete") messages.erase(message);
   if (call.method == "pins.add") message->pinned = true;
+  if (call.method == "pins.remove") message->pinned = false;
   if (call.method == "chat.update") {
     message->text = asked["text"];
     message->blocks = asked["blocks"].dump();

@@ -38,6 +38,8 @@ class LittleSlack {
   Fault fault = Fault::kNone;  // Of the next call alone.
   std::chrono::seconds retry_after{10};
   std::string refusal;  // Slack's word for all calls; empty: they are done.
+  // Error codes by method ("pins.add") or by channel ("C1").
+  std::map<std::string, std::string> errors;
 
   [[nodiscard]] std::vector<LittleMessage>& in(const std::string& channel) {
     return channels_[channel];

@@ -61,6 +61,7 @@ ReplicaCluster::ReplicaCluster(std::size_t nodes, std::uint64_t seed, Options op
       node->config.gossip.peers.push_back(
           {std::string(1, static_cast<char>('a' + j)), std::to_string(j), public_key_of(keys[j])});
     }
+    if (options_.configure) options_.configure(i, node->config);
     nodes_.push_back(std::move(node));
   }
   for (std::size_t i = 0; i < nodes; ++i) start(i);

@@ -60,6 +60,7 @@ class ReplicaCluster {
     // nothing where the answer is still to come: submit_answer().
     std::function<std::optional<node::ApiAnswer>(std::size_t node, const node::ApiCall& call)>
         slack;
+    std::function<void(std::size_t node, node::ReplicaConfig& config)> configure;
   };
 
   ReplicaCluster(std::size_t nodes, std::uint64_t seed);

@@ -201,8 +201,7 @@ std::string_view demo_help() {
   wait                   until the peers that can reach each other are equal, 5 s at most
   sleep 2                two seconds
   expect TEXT            fails unless the last answer holds TEXT; expect-not TEXT the reverse.
-                         After channel it looks again for a minute: boards follow a little later,
-                         and the first one half a minute after the start
+                         After channel it looks again for a minute: boards follow a little later
   # anything             a remark; behind a command it takes two spaces before the #
   help, quit             ctrl-C quits as well; no peer is left behind
 

@@ -220,7 +220,7 @@ std::string DemoSession::draw_channel(const TextStyle& style) const {
   }
   if (!out.empty()) return out;
   return "nothing is to be seen in #" + channel_ +
-         ": a board comes once there is a task, half a minute after the start at the soonest";
+         ": a board appears a few seconds after the first task";
 }
 
 crdt::Result<void> DemoSession::perform_one(const LookLine&) {

@@ -21,7 +21,7 @@ namespace node::cli {
 
 class DemoSession {
  public:
-  static constexpr std::chrono::seconds kBoardWithin{60};  // No peer has duties in its first 30 s.
+  static constexpr std::chrono::seconds kBoardWithin{60};  // Covers the wait after a lost post.
 
   // `pause` sleeps and says false when somebody wants the demo to stop.
   DemoSession(DemoCluster& cluster, const DemoSlack& slack, std::ostream& out, bool colours,

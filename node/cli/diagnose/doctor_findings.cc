@@ -332,20 +332,38 @@ void judge_letters(const Json& status, std::vector<Finding>& findings) {
   }
 }
 
+std::string board_advice(const std::string& where, const std::string& error) {
+  if (error == "missing_scope") {
+    return "add the scope under \"OAuth & Permissions\" at api.slack.com and reinstall the app; if "
+           "its bot token changes, give every peer the new one";
+  }
+  if (error == "not_in_channel" || error == "channel_not_found") {
+    return "invite the app to that channel if it should have a board";
+  }
+  if (where.find('/') != std::string::npos) {
+    return "if the error persists, check that the app may post and pin in that channel";
+  }
+  return "install the app in that workspace again, and give every peer its new bot token";
+}
+
 void judge_boards(const Json& status, std::vector<Finding>& findings) {
-  const Json refused = status.value("boards", Json::object()).value("refused", Json::object());
-  for (const auto& [where, error] : refused.items()) {
-    const std::string word = text(refused, where.c_str());
-    const bool of_channel = where.find('/') != std::string::npos;
-    findings.push_back(
-        {"refused-board", "Slack refuses the board of " + escape_control(where) + ": " + word,
-         word == "not_in_channel" || word == "channel_not_found"
-             ? "invite the app to that channel, if it is to have a board; the next command there "
-               "tries again"
-         : of_channel ? "see that the app has the scopes that README.md lists, and reinstall it "
-                        "after a change; the next command there tries again"
-                      : "install the app in that workspace again, and give every peer its new bot "
-                        "token"});
+  const Json boards = status.value("boards", Json::object());
+  std::string scopes;
+  for (const Json& scope : boards.value("missing_scopes", Json::array())) {
+    if (scope.is_string())
+      scopes.append(scopes.empty() ? "" : ", ").append(scope.get<std::string>());
+  }
+  const Json refused = boards.value("refused", Json::object());
+  for (const auto& entry : refused.items()) {
+    const std::string& where = entry.key();
+    const std::string error = text(refused, where.c_str());
+    std::string what = "Slack refuses the board of " + escape_control(where);
+    what.append(": ").append(error);
+    if (error == "missing_scope" && !scopes.empty()) {
+      what.append(" (the bot token lacks ").append(escape_control(scopes)).append(")");
+    }
+    findings.push_back({"refused-board", std::move(what),
+                        board_advice(where, error) + ". Muster retries automatically"});
   }
 }
 

@@ -16,8 +16,44 @@ constexpr std::size_t kTroubleBytesMax = 80;
 
 const crdt::AddWinsSet kPosted("b/posted");
 const crdt::AddWinsSet kIntents("b/intent");
+const crdt::AddWinsSet kUpdating("b/updating");
+const crdt::AddWinsSet kRetired("b/retired");
+const crdt::AddWinsSet kToUnpin("b/unpin");
+const crdt::AddWinsSet kFailed("b/failed");
 const crdt::MvRegister kShown("b/shown");
 const crdt::MvRegister kPinned("b/pinned");
+
+// Skips paths that are not in canonical form, because remove() could never remove them.
+std::vector<std::string> ids_in(const crdt::AddWinsSet& set, const crdt::Document& document) {
+  std::vector<std::string> ids = set.elements(document);
+  std::erase_if(ids, [&](const std::string& id) { return !set.contains(document, id); });
+  return ids;
+}
+
+std::vector<std::string> boards_in(const crdt::AddWinsSet& set, const crdt::Document& document) {
+  std::vector<std::string> boards = ids_in(set, document);
+  std::erase_if(boards, [](const std::string& ts) { return !is_ts(ts); });
+  std::sort(boards.begin(), boards.end());
+  return boards;
+}
+
+void remove_if_present(const crdt::AddWinsSet& set, crdt::Edit& edit, std::string_view element) {
+  if (set.contains(edit.document(), element)) set.remove(edit, element);
+}
+
+crdt::WallTime written_at(const crdt::Leaf& leaf) {
+  return crdt::WallTime(std::chrono::microseconds(std::max(leaf.rank, crdt::kLowestRank).micros));
+}
+
+std::optional<BoardFailure> decode_failure(const crdt::Leaf& leaf) {
+  crdt::ByteReader in(leaf.value);
+  BoardFailure failure;
+  failure.error = in.short_run();
+  failure.scope = in.short_run();
+  failure.version = in.number();
+  failure.since = written_at(leaf);
+  return in.bad() ? std::nullopt : std::optional(std::move(failure));
+}
 
 }  // namespace
 
@@ -42,45 +78,63 @@ std::optional<Shown> decode_shown(crdt::BytesView bytes) {
 
 BoardRecord read_board_record(const crdt::Document& document) {
   BoardRecord record;
-  // Peers write these: what names no message is none.
-  for (std::string& ts : kPosted.elements(document)) {
-    if (is_ts(ts)) record.posted.push_back(std::move(ts));
+  record.posted = boards_in(kPosted, document);
+  std::erase_if(record.posted, [&](const auto& ts) { return kRetired.contains(document, ts); });
+  record.retired = boards_in(kRetired, document);
+  record.to_unpin = boards_in(kToUnpin, document);
+  record.updating = ids_in(kUpdating, document);
+  for (const std::string& id : ids_in(kIntents, document)) {
+    record.intents[id] = written_at(document.at(kIntents.path(id)).back());
   }
-  std::sort(record.posted.begin(), record.posted.end());
-  crdt::for_each_below(document, "b/intent", [&](const auto& path, auto siblings, auto rest) {
-    std::string id = crdt::unescape_part(rest);
-    // What end_intent() would not find would be looked up for ever.
-    if (kIntents.path(id) != path) return;
-    record.intents.push_back({std::move(id), std::max(siblings.back().rank, crdt::kLowestRank)});
-  });
+  for (const std::string& method : ids_in(kFailed, document)) {
+    const auto failure = decode_failure(*document.winner(kFailed.path(method)));
+    if (failure) record.failures[method] = *failure;
+  }
   const auto shown = kShown.values(document);
-  if (!shown.empty()) record.shown_at = std::max(shown.front()->rank, crdt::kLowestRank);
   if (shown.size() == 1) record.shown = decode_shown(shown.front()->value);
   const crdt::Leaf* pinned = kPinned.winner(document);
   if (pinned != nullptr) record.pinned = pinned->value;
   return record;
 }
 
-BoardStep next_step(const BoardRecord& record, std::uint64_t version, bool split) {
-  using Kind = BoardStep::Kind;
-  const bool tried = record.shown && record.shown->version == version;
-  if (tried && !record.shown->trouble.empty()) return {};
-  if (!record.intents.empty()) return {Kind::kLookUp, record.intents.front().id};
-  if (record.posted.empty()) return {Kind::kPost, {}};
-  if (record.posted.size() > 1) return {Kind::kDelete, record.posted.back()};
-  const std::string& board = record.posted.front();
-  // What was drawn on one side of a split says so until the sides have met.
-  const bool drawn = tried && record.shown->ts == board && (!record.shown->split || split);
-  if (!drawn) return {Kind::kDraw, board};
-  if (record.pinned != board) return {Kind::kPin, board};
-  return {};
-}
-
 void note_intent(crdt::Edit& edit, std::string_view id) { kIntents.add(edit, id); }
 void end_intent(crdt::Edit& edit, std::string_view id) { kIntents.remove(edit, id); }
 void note_posted(crdt::Edit& edit, std::string_view ts) { kPosted.add(edit, ts); }
-void note_gone(crdt::Edit& edit, std::string_view ts) { kPosted.remove(edit, ts); }
+void note_updating(crdt::Edit& edit, std::string_view id) { kUpdating.add(edit, id); }
+void end_updating(crdt::Edit& edit, std::string_view id) { kUpdating.remove(edit, id); }
+void note_to_unpin(crdt::Edit& edit, std::string_view ts) { kToUnpin.add(edit, ts); }
 void note_shown(crdt::Edit& edit, const Shown& shown) { kShown.write(edit, encode(shown)); }
 void note_pinned(crdt::Edit& edit, std::string_view ts) { kPinned.write(edit, std::string(ts)); }
+
+void note_retired(crdt::Edit& edit, std::string_view ts) {
+  kPosted.remove(edit, ts);
+  kRetired.add(edit, ts);
+}
+
+void note_gone(crdt::Edit& edit, std::string_view ts) {
+  for (const auto* set : {&kPosted, &kRetired, &kToUnpin}) remove_if_present(*set, edit, ts);
+}
+
+void note_unpinned(crdt::Edit& edit, std::string_view ts) {
+  kToUnpin.remove(edit, ts);
+  const crdt::Leaf* pinned = kPinned.winner(edit.document());
+  if (pinned != nullptr && pinned->value == ts) kPinned.clear(edit);
+}
+
+bool note_failure(crdt::Edit& edit, std::string_view method, const BoardFailure& failure) {
+  crdt::Bytes value = crdt::ByteWriter()
+                          .short_run(failure.error.substr(0, kTroubleBytesMax))
+                          .short_run(failure.scope.substr(0, kTroubleBytesMax))
+                          .number(failure.version)
+                          .take();
+  const crdt::Leaf* recorded = edit.document().winner(kFailed.path(method));
+  if (recorded != nullptr && recorded->value == value) return false;
+  kFailed.add(edit, method, std::move(value));
+  return true;
+}
+
+void clear_failure(crdt::Edit& edit, std::string_view method) {
+  remove_if_present(kFailed, edit, method);
+}
 
 }  // namespace slack::incident

@@ -1,20 +1,21 @@
-// BoardRecord: what the cluster knows of a channel's board in Slack, and what is to be done next.
+// What the cluster knows about a channel's board in Slack. It is stored in the document
+// "board/<installation>/<channel>", under these paths:
 //
-// Shape    a document beside the channel's, "board/<installation>/<channel>":
-//            b/posted/<ts>    add-wins set: the boards that stand in the channel
-//            b/intent/<id>    add-wins set: a board was about to be posted under this id, and
-//                             nobody has noted how that went
-//            b/shown          register: what the board shows, or why it could not (Shown)
-//            b/pinned         register: the ts that was pinned
-//          The channel is brought from here to where next_step() finds nothing to do, by one call
-//          of Slack's Web API after another; each is noted here before the next.
-// Laws     nothing is posted while an intent is open, and an intent is noted before its call. Of
-//          several boards that with the smallest ts stays; another leaves the set only when Slack
-//          has confirmed that it is gone. So there is one in the end, whatever died when:
-//          tests/slack/incident/board/record_test.cc, tests/node/replica/board_test.cc.
+//   b/posted/<ts>      set: boards that are in the channel
+//   b/intent/<id>      set: posts whose result is unknown
+//   b/updating/<id>    set: updates whose result is unknown
+//   b/retired/<ts>     set: boards that cannot be edited and are to be deleted
+//   b/unpin/<ts>       set: boards that could not be deleted and are to be unpinned
+//   b/shown            register: what the board shows
+//   b/pinned           register: the board that was pinned
+//   b/failed/<method>  register: why Slack last refused the method
+//
+// All sets are add-wins. Release 0.1.0 uses posted, intent, shown and pinned, and ignores the rest.
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -31,7 +32,7 @@ struct Shown {
   std::uint64_t hash = 0;     // Of what was drawn (DrawnBoard).
   bool split = false;         // Drawn on one side of a split.
   std::string ts{};           // Of the message.
-  std::string trouble{};      // Slack's word for why it was not done; empty where it was.
+  std::string trouble{};      // Written by release 0.1.0 only: the error that prevented drawing.
 
   bool operator==(const Shown&) const = default;
 };
@@ -39,46 +40,42 @@ struct Shown {
 [[nodiscard]] crdt::Bytes encode(const Shown& shown);
 [[nodiscard]] std::optional<Shown> decode_shown(crdt::BytesView bytes);
 
-struct BoardRecord {
-  struct Intent {
-    std::string id;
-    crdt::Rank since;  // The stamp of the last request before its message.
-  };
-
-  std::vector<std::string> posted;  // In the order in which they were.
-  std::vector<Intent> intents;
-  std::optional<Shown> shown;  // Nothing where two peers say different things, too.
-  crdt::Rank shown_at;
-  std::string pinned;
+struct BoardFailure {
+  std::string error;          // Slack's error code.
+  std::string scope;          // The missing scope, if that was the cause.
+  std::uint64_t version = 0;  // Of the channel's document when the call was made.
+  crdt::WallTime since{};     // When it was recorded. Ignored by note_failure().
 };
 
+struct BoardRecord {
+  std::vector<std::string> posted;  // Oldest first, without retired boards.
+  // By id: a time no later than the post, from which to search the channel's history.
+  std::map<std::string, crdt::WallTime> intents;
+  std::vector<std::string> updating;
+  std::vector<std::string> retired;
+  std::vector<std::string> to_unpin;
+  std::optional<Shown> shown;  // Also empty if two peers drew the board concurrently.
+  std::string pinned;
+  std::map<std::string, BoardFailure, std::less<>> failures;  // By Web API method.
+};
+
+// Skips malformed entries.
 [[nodiscard]] BoardRecord read_board_record(const crdt::Document& document);
 
-struct BoardStep {
-  enum class Kind {
-    kNothing,
-    kLookUp,  // Whether `what`, an intent, was posted.
-    kPost,
-    kDelete,  // The board `what`.
-    kDraw,    // The board `what` anew.
-    kPin,     // The board `what`.
-  };
-
-  Kind kind = Kind::kNothing;
-  std::string what;
-
-  bool operator==(const BoardStep&) const = default;
-};
-
-// `version` is that of the channel's document now; `split`: a peer is out of reach.
-[[nodiscard]] BoardStep next_step(const BoardRecord& record, std::uint64_t version, bool split);
-
-// What is noted before and after the calls.
 void note_intent(crdt::Edit& edit, std::string_view id);
 void end_intent(crdt::Edit& edit, std::string_view id);
+void note_updating(crdt::Edit& edit, std::string_view id);
+void end_updating(crdt::Edit& edit, std::string_view id);
 void note_posted(crdt::Edit& edit, std::string_view ts);
+void note_retired(crdt::Edit& edit, std::string_view ts);
+// Removes the board from every set.
 void note_gone(crdt::Edit& edit, std::string_view ts);
 void note_shown(crdt::Edit& edit, const Shown& shown);
 void note_pinned(crdt::Edit& edit, std::string_view ts);
+void note_to_unpin(crdt::Edit& edit, std::string_view ts);
+void note_unpinned(crdt::Edit& edit, std::string_view ts);
+// Returns false, and writes nothing, if the same failure is already recorded.
+bool note_failure(crdt::Edit& edit, std::string_view method, const BoardFailure& failure);
+void clear_failure(crdt::Edit& edit, std::string_view method);
 
 }  // namespace slack::incident

@@ -68,10 +68,6 @@ class Decider {
     command_ = &command;
     std::visit([&](const auto& form) { run(form); }, command);
     out_.changed = !edit_.empty();
-    if (out_.changed) {
-      crdt::add_handled(edit_, crdt::big_endian(context_.event));
-      crdt::expire_handled(edit_, crdt::Rank{context_.now.time_since_epoch().count()});
-    }
     return std::move(out_);
   }
 

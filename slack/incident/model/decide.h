@@ -7,7 +7,7 @@
 //          live value that was asked for later than this request stays. A decision that changes
 //          nothing writes nothing, not even the handled mark. Several tasks in one command: all or
 //          none. tests/slack/incident/model/decide_test.cc, convergence_test.cc.
-// Source   Muster's own rules for requests, retries and collisions: ARCHITECTURE.md.
+// Source   Muster's own rules for requests, retries and collisions: docs/consistency.md.
 #pragma once
 
 #include <chrono>
@@ -33,10 +33,9 @@ struct Context {
   std::string_view author;       // Slack user id.
   std::string_view author_name;  // So that "me" also finds a raw "@name".
   crdt::WallTime asked_at;       // As Slack signed it: whole seconds.
-  crdt::WallTime now;       // This peer's clock: only ages handled marks, and bounds absurd ranks.
-  char letter = 'a';        // This peer's roster letter.
-  bool split = false;       // A rostered peer is out of reach.
-  std::uint64_t event = 0;  // Numbers this replica's changes; the handled mark carries it.
+  crdt::WallTime now;            // This peer's clock: used only to bound absurd ranks.
+  char letter = 'a';             // This peer's roster letter.
+  bool split = false;            // A rostered peer is out of reach.
 };
 
 enum class Subject { kText, kStatus, kAssignee };

@@ -1,5 +1,3 @@
-#include "node/state/board.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -233,9 +231,9 @@ TEST(BoardKeeper, DrawsAnewWhatOneSideOfASplitDrewAlone) {
   EXPECT_THAT(work.slack.in("C2")[0].blocks, Not(HasSubstr("This side of a split")));
 }
 
-TEST(BoardKeeper, AsksOnceForEachChangeWhereTheAppIsNotInTheChannel) {
+TEST(BoardKeeper, AsksOnceForEachChangeWhereTheChannelIsArchived) {
   Workspace work(1);
-  work.slack.refusal = "not_in_channel";
+  work.slack.refusal = "is_archived";
   work.cluster.type(0, "add one");
   work.cluster.pass(300s);
   EXPECT_THAT(work.slack.called(), SizeIs(1));

@@ -12,13 +12,17 @@
 namespace tests {
 
 struct Workspace {
-  explicit Workspace(std::size_t nodes, std::uint64_t seed = 1) : cluster(nodes, seed, options()) {
+  using Configure = decltype(ReplicaCluster::Options::configure);
+
+  explicit Workspace(std::size_t nodes, std::uint64_t seed = 1, const Configure& configure = {})
+      : cluster(nodes, seed, options(configure)) {
     cluster.settle();
     cluster.pass(std::chrono::seconds(5));
   }
 
-  ReplicaCluster::Options options() {
+  ReplicaCluster::Options options(const Configure& configure) {
     ReplicaCluster::Options options;
+    options.configure = configure;
     options.slack = [this](std::size_t node,
                            const node::ApiCall& call) -> std::optional<node::ApiAnswer> {
       last_caller = node;

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "slack/inbound/http.h"
 #include "slack/inbound/request.h"
 
 namespace {
@@ -21,7 +22,7 @@ TEST(SlackWorkspace, SignsWhatMusterTakesForASlashCommand) {
                                 {made.timestamp, 1},
                                 {made.signature, 1},
                                 made.body};
-  const auto parsed = slack::parse_request(http, verifier, kPostedAt);
+  const auto parsed = slack::read_http_request(http, verifier, kPostedAt);
   const auto* command = std::get_if<slack::SlashCommand>(&parsed);
   ASSERT_NE(command, nullptr);
   EXPECT_EQ(command->text, "add disk full & more");

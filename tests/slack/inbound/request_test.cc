@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "slack/inbound/http.h"
 #include "slack/incident/handler.h"
 #include "slack/text/form.h"
 
@@ -37,13 +38,13 @@ Request receive(const Sent& sent, std::int64_t now = kAt) {
   const std::string stamp = std::to_string(sent.stamp);
   const std::string signature =
       sign(sent.forged ? "another secret" : kSecret, std::chrono::seconds(sent.stamp), sent.body);
-  return parse_request({sent.method,
-                        sent.target,
-                        sent.content_type,
-                        {stamp, 1},
-                        {signature, sent.signatures},
-                        sent.body},
-                       verifier, crdt::WallTime(std::chrono::seconds(now)));
+  return read_http_request({sent.method,
+                            sent.target,
+                            sent.content_type,
+                            {stamp, 1},
+                            {signature, sent.signatures},
+                            sent.body},
+                           verifier, crdt::WallTime(std::chrono::seconds(now)));
 }
 
 int status_of(const Request& request) {

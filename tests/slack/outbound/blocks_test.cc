@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "slack/incident/handler.h"
 #include "slack/outbound/block_limits.h"
+#include "slack/outbound/reply.h"
 
 namespace slack {
 namespace {

@@ -48,7 +48,7 @@ TEST(WebApi, LeavesOpenWhetherItWasDoneOnlyWhereNobodyKnows) {
   EXPECT_EQ(verdict(200, R"({"ok":true})"), ApiVerdict::kDone);
   EXPECT_EQ(verdict(200, R"({"ok":false,"error":"already_pinned"})"), ApiVerdict::kDone);
   EXPECT_EQ(verdict(200, R"({"ok":false,"error":"message_not_found"})"), ApiVerdict::kNoMessage);
-  EXPECT_EQ(verdict(200, R"({"ok":false,"error":"not_in_channel"})"), ApiVerdict::kNoChannel);
+  EXPECT_EQ(verdict(200, R"({"ok":false,"error":"not_in_channel"})"), ApiVerdict::kRefused);
   EXPECT_EQ(verdict(200, R"({"ok":false,"error":"invalid_auth"})"), ApiVerdict::kNoAccess);
   EXPECT_EQ(verdict(200, R"({"ok":false,"error":"a_new_one"})"), ApiVerdict::kRefused);
   EXPECT_EQ(verdict(200, R"({"ok":false})"), ApiVerdict::kRefused);

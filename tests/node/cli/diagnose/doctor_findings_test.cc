@@ -56,6 +56,14 @@ TEST(DoctorFindings, SayWhatToDoWhereSlackRefusesABoard) {
   EXPECT_THAT(found[1].todo, HasSubstr("invite the app"));
 }
 
+TEST(DoctorFindings, NameTheScopesThatTheBotTokenLacks) {
+  const auto found = findings_of(
+      R"({"boards": {"refused": {"T1": "missing_scope"}, "missing_scopes": ["pins:write"]}})");
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_THAT(found[0].what, HasSubstr("lacks pins:write"));
+  EXPECT_THAT(found[0].todo, HasSubstr("add the scope"));
+}
+
 nlohmann::json lettered(const std::string& own, const std::string& theirs) {
   return nlohmann::json::parse(R"({"name": "a", "letter": ")" + own +
                                R"(", "peers": [{"name": "b", "letter": ")" + theirs + R"("}]})");

@@ -4,6 +4,9 @@
 
 #include <functional>
 
+#include "slack/incident/board/steps.h"
+#include "tests/support/seed.h"
+
 namespace slack::incident {
 namespace {
 
@@ -31,18 +34,20 @@ struct Copy {
   void pull(const Copy& other) {
     EXPECT_TRUE(document.merge(other.document.fragment(document.context())));
   }
-  [[nodiscard]] BoardStep next(bool split = false) const {
-    return next_step(read_board_record(document), kVersion, split);
+  [[nodiscard]] std::optional<BoardStep> next(bool split = false) const {
+    const auto steps = pending_steps(read_board_record(document), {kVersion, split, true, now});
+    return steps.empty() ? std::nullopt : std::optional(steps.front());
   }
 
   crdt::ReplicaId self;
   crdt::Document document;
   std::uint64_t writes = 0;
+  crdt::WallTime now{};
 };
 
 TEST(BoardRecord, LeadsFromNothingToAPinnedBoardThatShowsTheChannel) {
   Copy copy(1);
-  EXPECT_EQ(copy.next().kind, Kind::kPost);
+  EXPECT_EQ(copy.next().value().kind, Kind::kPost);
   copy.write([](auto& edit) { note_intent(edit, "abc"); });
   EXPECT_EQ(copy.next(), (BoardStep{Kind::kLookUp, "abc"}));
   copy.write([](auto& edit) { end_intent(edit, "abc"), note_posted(edit, "5.1"); });
@@ -50,7 +55,7 @@ TEST(BoardRecord, LeadsFromNothingToAPinnedBoardThatShowsTheChannel) {
   copy.show({kVersion, 1, false, "5.1", ""});
   EXPECT_EQ(copy.next(), (BoardStep{Kind::kPin, "5.1"}));
   copy.write([](auto& edit) { note_pinned(edit, "5.1"); });
-  EXPECT_EQ(copy.next().kind, Kind::kNothing);
+  EXPECT_FALSE(copy.next());
   copy.show({kVersion - 1, 1, false, "5.1", ""});
   EXPECT_EQ(copy.next(), (BoardStep{Kind::kDraw, "5.1"}));
 }
@@ -74,7 +79,7 @@ TEST(BoardRecord, DrawsAnewWhatTwoPeersDrewAtOnce) {
   right.pull(left);
   left.show({kVersion, 1, false, "4.1", ""});
   right.show({kVersion - 1, 2, false, "4.1", ""});
-  EXPECT_EQ(left.next().kind, Kind::kNothing);
+  EXPECT_FALSE(left.next());
   left.pull(right);
   EXPECT_EQ(left.next(), (BoardStep{Kind::kDraw, "4.1"}));
 }
@@ -84,22 +89,51 @@ TEST(BoardRecord, DrawsAnewAfterASplitWhatSaysThatThereIsOne) {
   copy.post("4.1");
   copy.write([](auto& edit) { note_pinned(edit, "4.1"); });
   copy.show({kVersion, 1, true, "4.1", ""});
-  EXPECT_EQ(copy.next(true).kind, Kind::kNothing);
-  EXPECT_EQ(copy.next(false).kind, Kind::kDraw);
+  EXPECT_FALSE(copy.next(true));
+  EXPECT_EQ(copy.next(false).value().kind, Kind::kDraw);
 }
 
-TEST(BoardRecord, TriesWhatSlackRefusedOnlyOnceTheChannelHasChanged) {
+TEST(BoardRecord, RetriesWhatAnOlderReleaseRecordedAsRefused) {
   Copy copy(1);
-  copy.show({kVersion, 0, false, "", "not_in_channel"});
-  EXPECT_EQ(copy.next().kind, Kind::kNothing);
-  copy.show({kVersion - 1, 0, false, "", "not_in_channel"});
-  EXPECT_EQ(copy.next().kind, Kind::kPost);
+  copy.post("4.1");
+  copy.show({kVersion, 0, false, "4.1", "update_failed"});
+  EXPECT_EQ(copy.next(), (BoardStep{Kind::kDraw, "4.1"}));
+}
+
+TEST(BoardRecord, GivesUpAfterAWeekUntilTheChannelChanges) {
+  Copy copy(1);
+  copy.post("4.1");
+  copy.show({kVersion, 0, false, "4.1", ""});
+  copy.write([](auto& edit) { note_failure(edit, "pins.add", {"too_many_pins", "", kVersion}); });
+  copy.now += kRetryFor;
+  EXPECT_EQ(copy.next(), (BoardStep{Kind::kPin, "4.1"}));
+  copy.now += std::chrono::seconds(1);
+  EXPECT_FALSE(copy.next());
+  const BoardGoal changed{kVersion + 1, false, true, copy.now};
+  EXPECT_EQ(pending_steps(read_board_record(copy.document), changed).size(), 2U);
+}
+
+TEST(BoardRecord, ReadsRandomFailuresBackAndSkipsTruncatedOnes) {
+  crdt::Rng rng(tests::seed_of(1));
+  const auto text = [&] { return std::string(rng.below(80), static_cast<char>(rng.next())); };
+  for (int i = 0; i < 200; ++i) {
+    Copy copy(1);
+    const BoardFailure written{text(), text(), rng.next()};
+    copy.write([&](auto& edit) { note_failure(edit, "m", written); });
+    const BoardFailure read = read_board_record(copy.document).failures.at("m");
+    EXPECT_EQ(std::tie(read.error, read.scope, read.version),
+              std::tie(written.error, written.scope, written.version));
+    const std::string bytes = copy.document.winner("b/failed/m")->value;
+    copy.write(
+        [&](auto& edit) { edit.write("b/failed/m", bytes.substr(0, rng.below(bytes.size()))); });
+    EXPECT_TRUE(read_board_record(copy.document).failures.empty());
+  }
 }
 
 TEST(BoardRecord, TakesNoPeersWordForAMessageThatNobodyCanName) {
   Copy copy(1);
   copy.post("../x");
-  EXPECT_EQ(copy.next().kind, Kind::kPost);
+  EXPECT_EQ(copy.next().value().kind, Kind::kPost);
 }
 
 }  // namespace

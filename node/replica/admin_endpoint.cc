@@ -1,0 +1,81 @@
+#include "node/replica/admin_endpoint.h"
+
+#include <utility>
+
+#include "crdt/base/check.h"
+#include "crdt/base/deadline.h"
+#include "node/admin/api.h"
+#include "node/state/retention.h"
+
+namespace node {
+namespace {
+
+// The admin listener's connection limit. Further replies are sent without waiting.
+constexpr std::size_t kPendingMax = 256;
+
+}  // namespace
+
+crdt::Result<std::uint64_t> AdminEndpoint::apply(const crdt::Change& change) {
+  if (const auto unfit = core_.why_unfit(); !unfit.empty()) return crdt::Error(std::string(unfit));
+  if (core_.read_only()) return crdt::Error("this peer cannot store changes; ask another one");
+  const auto outcome = core_.commit(change);
+  if (!outcome) return outcome.error();
+  if (outcome->applied == crdt::Applied::kTooLarge) {
+    return crdt::Error("what this would be added to is as large as it may be");
+  }
+  if (outcome->applied == crdt::Applied::kDuplicate) return core_.repository.head();
+  CHECK(outcome->applied == crdt::Applied::kApplied);
+  ++core_.counters.changes;
+  return outcome->seq;
+}
+
+void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
+                          std::function<Status()> status) {
+  const auto answer_when_held = [this, &now](const AdminRequest& request, std::uint64_t seq,
+                                             const WriteConcern& concern, nlohmann::json body) {
+    const bool waits = pending_.size() < kPendingMax;
+    const crdt::Instant until = waits ? now.steady + concern.timeout : now.steady;
+    if (core_.peer && concern.peers > 1) core_.peer->inquire(now.steady, seq);
+    pending_.push_back({seq, concern, until, request.http.exchange, std::move(body)});
+  };
+  AdminContext context{now,
+                       core_.config,
+                       core_.repository,
+                       core_.peer ? &*core_.peer : nullptr,
+                       core_.effects,
+                       std::move(status),
+                       slack_time(core_.slack_clock, now),
+                       core_.why_unfit(),
+                       [this](const crdt::Change& change) { return apply(change); },
+                       answer_when_held};
+  if (serve_admin(context, http)) return;
+  ++core_.counters.admin_refused;
+  core_.note(Level::kWarning, http.uuid, "refused a request at the admin address: no known token");
+}
+
+void AdminEndpoint::release(crdt::Instant now) {
+  std::erase_if(pending_, [&](Pending& pending) {
+    const std::vector<gossip::Holder> others = core_.peer->holders(pending.seq);
+    if (holders(others) < pending.concern.peers && pending.until > now) {
+      core_.peer->inquire(now, pending.seq);
+      return false;
+    }
+    pending.body["wait"] = wait_report(pending.concern, core_.config.name, others);
+    core_.effects.replies.push_back(
+        {pending.exchange, 200, kJson,
+         pending.body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace), false});
+    return true;
+  });
+}
+
+void AdminEndpoint::cancel(ExchangeId exchange) {
+  std::erase_if(pending_, [&](const Pending& pending) { return pending.exchange == exchange; });
+}
+
+std::optional<crdt::Instant> AdminEndpoint::wake_at() const {
+  std::optional<crdt::Instant> at;
+  for (const Pending& pending : pending_) keep_earliest(at, pending.until);
+  return at;
+}
+
+}  // namespace node

@@ -1,0 +1,41 @@
+// Serves the admin API (node/admin/api.h) and holds replies until their write concern is met.
+#pragma once
+
+#include <functional>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <vector>
+
+#include "node/replica/core.h"
+#include "node/state/wait.h"
+
+namespace node {
+
+class AdminEndpoint {
+ public:
+  explicit AdminEndpoint(ReplicaCore& core) : core_(core) {}
+
+  void serve(const crdt::Now& now, const HttpRequest& http, std::function<Status()> status);
+  void cancel(ExchangeId exchange);
+  // Sends the replies whose write concern is met or has timed out.
+  void release(crdt::Instant now);
+
+  [[nodiscard]] bool idle() const { return pending_.empty(); }
+  [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
+
+ private:
+  struct Pending {
+    std::uint64_t seq = 0;
+    WriteConcern concern;
+    crdt::Instant until;
+    ExchangeId exchange;
+    nlohmann::json body;
+  };
+
+  [[nodiscard]] crdt::Result<std::uint64_t> apply(const crdt::Change& change);
+
+  ReplicaCore& core_;
+  std::vector<Pending> pending_;
+};
+
+}  // namespace node

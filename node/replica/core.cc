@@ -1,0 +1,90 @@
+#include "node/replica/core.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "crdt/base/byte_io.h"
+#include "crdt/base/check.h"
+#include "crdt/base/planted.h"
+#include "crdt/base/seed.h"
+#include "crdt/repository/keyspace.h"
+#include "gossip/crypto/secret_mark.h"
+#include "node/state/records.h"
+
+namespace node {
+
+ReplicaCore::ReplicaCore(ReplicaConfig settings, crdt::Rng& rng, crdt::Transaction& txn)
+    : config(std::move(settings)),
+      repository([this](const crdt::Record& record) { on_insert(record); }, origin_of) {
+  while (self.value == 0) self.value = rng.next();
+  if (crdt::planted(crdt::Bug::kIdPerStore)) self.value = config.letter;
+  repository.use(txn);
+  if (const auto opened = repository.open(); !opened)
+    note(Level::kError, {}, opened.error().message);
+}
+
+void ReplicaCore::start_replication(crdt::Rng& rng, crdt::Transaction& txn) {
+  repository.begin_run(self);
+  const auto run = txn.last_key(crdt::keyspace::runs(), crdt::keyspace::runs_end());
+  config.gossip.letter = config.letter;
+  config.gossip.keep_days = static_cast<std::uint16_t>(
+      std::min<std::int64_t>(config.retention.keep / std::chrono::hours(24), 65'535));
+  config.gossip.signing_mark = gossip::secret_mark(config.signing_secret);
+  // Absent only if the store is unreadable, in which case this transaction is never committed.
+  if (run) config.gossip.starts = crdt::ByteReader(crdt::keyspace::tail_of(*run)).number();
+  peer.emplace(config.gossip, config.name, crdt::draw_seed(rng), self, repository);
+}
+
+crdt::Result<crdt::Repository::Outcome> ReplicaCore::commit(const crdt::Change& change) {
+  CHECK(peer.has_value());
+  auto outcome = repository.apply(change);
+  if (outcome && outcome->seq != 0) peer->push(outcome->seq, change);
+  return outcome;
+}
+
+void ReplicaCore::on_insert(const crdt::Record& record) {
+  if (crdt::kind_of(record.key) == kTimelineKind) ++counters.timeline_events;
+  if (const auto origin = origin_of(record.key, record.value)) {
+    newest_record = std::max(newest_record, origin->made);
+  }
+}
+
+std::optional<gossip::RosterState> ReplicaCore::member_state() const {
+  const gossip::Standing* standing = peer ? peer->self() : nullptr;
+  return standing ? std::optional(standing->member.state) : std::nullopt;
+}
+
+std::string_view ReplicaCore::why_unfit() const {
+  if (!repository.catching_up().empty()) {
+    return "this peer is catching up with the others; ask another one, or, where none is left, "
+           "start this one with --accept-restored";
+  }
+  const auto state = member_state();
+  if (state == gossip::RosterState::kJoining) {
+    return "this peer is joining its cluster and does not hold all of it yet; ask another one";
+  }
+  if (state == gossip::RosterState::kRemoved) {
+    return "this peer was removed from its cluster, and nobody would hear of it; ask another one";
+  }
+  return {};
+}
+
+char ReplicaCore::letter() const {
+  const gossip::Standing* standing = peer ? peer->self() : nullptr;
+  return standing ? standing->member.letter : config.letter;
+}
+
+void ReplicaCore::note(Level level, const Uuid& request, std::string text) {
+  effects.notices.push_back({level, request, std::move(text)});
+}
+
+void ReplicaCore::reply(const HttpRequest& to, int status, std::string body,
+                        std::string_view content_type) {
+  effects.replies.push_back({to.exchange, status, content_type, std::move(body), false});
+}
+
+void ReplicaCore::refuse_method(const HttpRequest& to, std::string_view allowed) {
+  reply(to, 405, "This address takes " + std::string(allowed) + " only.\n", "text/plain");
+}
+
+}  // namespace node

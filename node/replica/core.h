@@ -1,0 +1,53 @@
+// The state that all parts of a Replica share, and the one path by which they change the store.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "crdt/repository/repository.h"
+#include "gossip/peer/peer.h"
+#include "node/core/effects.h"
+#include "node/core/replica_config.h"
+#include "node/state/status.h"
+#include "node/state/vitals.h"
+
+namespace node {
+
+struct ReplicaCore {
+  // Opens the store read-only.
+  ReplicaCore(ReplicaConfig settings, crdt::Rng& rng, crdt::Transaction& txn);
+
+  // Makes the store writable and creates the gossip peer, which announces config.gossip.features.
+  void start_replication(crdt::Rng& rng, crdt::Transaction& txn);
+
+  // Applies a local change and, if it changed anything, pushes it. REQUIRES !read_only().
+  [[nodiscard]] crdt::Result<crdt::Repository::Outcome> commit(const crdt::Change& change);
+
+  [[nodiscard]] bool read_only() const { return !peer; }
+  // Returns nothing if this node is not in the roster.
+  [[nodiscard]] std::optional<gossip::RosterState> member_state() const;
+  // This node's task-number suffix.
+  [[nodiscard]] char letter() const;
+  // Returns why operators and background work may not make changes here, or "" if they may.
+  [[nodiscard]] std::string_view why_unfit() const;
+
+  void reply(const HttpRequest& to, int status, std::string body,
+             std::string_view content_type = kJson);
+  void refuse_method(const HttpRequest& to, std::string_view allowed);
+  void note(Level level, const Uuid& request, std::string text);
+
+  ReplicaConfig config;
+  crdt::ReplicaId self;
+  Counters counters;
+  SlackClock slack_clock;
+  crdt::WallTime newest_record{};  // Of the records inserted since this replica started.
+  Effects effects;                 // Of the current step.
+  crdt::Repository repository;
+  std::optional<gossip::Peer> peer;  // Absent while read-only.
+
+ private:
+  void on_insert(const crdt::Record& record);
+};
+
+}  // namespace node

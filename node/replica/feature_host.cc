@@ -1,0 +1,125 @@
+#include "node/replica/feature_host.h"
+
+#include <utility>
+
+#include "crdt/base/check.h"
+#include "crdt/base/deadline.h"
+#include "crdt/base/planted.h"
+#include "crdt/document/context_hash.h"
+#include "node/state/retention.h"
+#include "slack/features.h"
+
+namespace node {
+
+FeatureHosts host_features(ReplicaCore& core, SlackCalls& calls) {
+  ReplicaConfig& config = core.config;
+  FeatureHosts hosts;
+  for (auto& feature : config.make_features ? config.make_features() : slack::make_features()) {
+    const slack::Manifest manifest = feature->manifest();
+    if (manifest.needs_bot_token && !config.slack_calls) continue;
+    const bool unique = config.gossip.features.emplace(manifest.name, manifest.version).second;
+    CHECK(unique && manifest.version > 0 && manifest.name.size() <= gossip::kFeatureNameBytesMax);
+    hosts.push_back(std::make_unique<FeatureHost>(core, calls, std::move(feature)));
+  }
+  CHECK(hosts.size() <= gossip::kFeaturesMax);
+  return hosts;
+}
+
+FeatureHost::FeatureHost(ReplicaCore& core, SlackCalls& calls,
+                         std::unique_ptr<slack::Feature> feature)
+    : core_(core),
+      calls_(calls),
+      feature_(std::move(feature)),
+      manifest_(feature_->manifest()),
+      log_(core.repository, manifest_) {
+  for (const slack::CounterInfo& counter : manifest_.counters) counters_[counter.name] = 0;
+}
+
+slack::Outcome FeatureHost::handle(const crdt::Now& now, const slack::Request& request,
+                                   const std::string& key) {
+  now_ = now;
+  return feature_->handle(*this, request, key);
+}
+
+std::optional<crdt::Instant> FeatureHost::tick(const crdt::Now& now) {
+  now_ = now;
+  log_.deliver(*feature_, *this);
+  std::optional<crdt::Instant> deadline = feature_->tick(*this);
+  log_.checkpoint(now.steady, *feature_);
+  keep_earliest(deadline, log_.wake_at(now.steady));
+  return deadline;
+}
+
+void FeatureHost::add_to(Status& status) const {
+  for (const auto& [name, help] : manifest_.counters) {
+    status.counters.emplace(name, counters_.at(name));
+    status.counter_help.emplace(name, help);
+  }
+}
+
+crdt::WallTime FeatureHost::slack_time() const {
+  return node::slack_time(core_.slack_clock, now_).value_or(now_.wall);
+}
+
+crdt::Result<const crdt::Document*> FeatureHost::document(const std::string& key) {
+  return core_.repository.document(key);
+}
+
+crdt::Result<std::uint64_t> FeatureHost::version(const std::string& key) {
+  const auto context = core_.repository.context(key);
+  if (!context) return context.error();
+  return crdt::context_hash(*context);
+}
+
+crdt::Result<std::optional<crdt::Bytes>> FeatureHost::record(crdt::BytesView key) {
+  return core_.repository.record(key);
+}
+
+crdt::Result<crdt::Edit> FeatureHost::edit(const std::string& key,
+                                           const slack::RequestOrigin& origin) {
+  const auto current = document(key);
+  if (!current) return current.error();
+  const auto time = crdt::planted(crdt::Bug::kRankFromLocalClock) ? now_.wall : origin.signed_at;
+  return crdt::Edit(**current, core_.self, {origin.id, std::string(origin.user)},
+                    {time.time_since_epoch().count()}, core_.repository.previous_context(key));
+}
+
+bool FeatureHost::commit(const crdt::Change& change) {
+  if (core_.read_only()) return false;
+  const auto outcome = core_.commit(change);
+  return outcome && (outcome->applied == crdt::Applied::kApplied ||
+                     outcome->applied == crdt::Applied::kDuplicate);
+}
+
+// The wall time separates ids drawn before and after a VM snapshot rollback.
+crdt::RequestId FeatureHost::unique_id() {
+  return crdt::request_id_of({manifest_.name, std::to_string(core_.self.value),
+                              std::to_string(++ids_drawn_),
+                              std::to_string(now_.wall.time_since_epoch().count())});
+}
+
+crdt::Instant FeatureHost::next_call_at(const slack::CallTarget& target) const {
+  return calls_.next_at(now_.steady, target);
+}
+
+std::optional<slack::CallId> FeatureHost::call(const slack::CallTarget& target,
+                                               std::string arguments) {
+  return calls_.call(
+      now_.steady, target, std::move(arguments),
+      [this](const crdt::Now& now, slack::CallId id, const slack::ApiOutcome& outcome) {
+        now_ = now;
+        feature_->completed(*this, id, outcome);
+      });
+}
+
+bool FeatureHost::owns(std::string_view key) const {
+  return core_.peer && core_.peer->on_duty(key, {manifest_.name, manifest_.predates_announcements});
+}
+
+bool FeatureHost::all_peers_support(std::uint16_t version) const {
+  return core_.peer && core_.peer->all_support(manifest_.name, version);
+}
+
+void FeatureHost::warn(std::string text) { core_.note(Level::kWarning, {}, std::move(text)); }
+
+}  // namespace node

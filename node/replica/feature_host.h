@@ -1,0 +1,66 @@
+// Runs one feature: implements its context, and owns its log cursor and counters.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/replica/core.h"
+#include "node/replica/log_follower.h"
+#include "node/replica/slack_calls.h"
+#include "slack/feature/feature.h"
+
+namespace node {
+
+class FeatureHost final : private slack::FeatureContext {
+ public:
+  FeatureHost(ReplicaCore& core, SlackCalls& calls, std::unique_ptr<slack::Feature> feature);
+
+  [[nodiscard]] const slack::Manifest& manifest() const { return manifest_; }
+  [[nodiscard]] const slack::Feature& feature() const { return *feature_; }
+
+  [[nodiscard]] slack::Outcome handle(const crdt::Now& now, const slack::Request& request,
+                                      const std::string& key);
+  // Runs the feature's background work and returns its next deadline.
+  [[nodiscard]] std::optional<crdt::Instant> tick(const crdt::Now& now);
+
+  void add_to(Status& status) const;
+
+ private:
+  const crdt::Now& now() const override { return now_; }
+  crdt::WallTime slack_time() const override;
+  crdt::Result<const crdt::Document*> document(const std::string& key) override;
+  crdt::Result<std::uint64_t> version(const std::string& key) override;
+  crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) override;
+  crdt::Result<crdt::Edit> edit(const std::string& key,
+                                const slack::RequestOrigin& origin) override;
+  bool commit(const crdt::Change& change) override;
+  crdt::RequestId unique_id() override;
+  crdt::Instant next_call_at(const slack::CallTarget& target) const override;
+  std::optional<slack::CallId> call(const slack::CallTarget& target,
+                                    std::string arguments) override;
+  bool owns(std::string_view key) const override;
+  bool all_peers_support(std::uint16_t version) const override;
+  slack::ClusterView cluster() const override { return cluster_view(core_); }
+  void warn(std::string text) override;
+  void count(std::string_view counter) override { ++counters_.at(counter); }
+
+  ReplicaCore& core_;
+  SlackCalls& calls_;
+  std::unique_ptr<slack::Feature> feature_;
+  slack::Manifest manifest_;
+  LogFollower log_;
+  std::map<std::string_view, std::uint64_t> counters_;
+  std::uint64_t ids_drawn_ = 0;
+  crdt::Now now_;  // Of the current call into the feature.
+};
+
+using FeatureHosts = std::vector<std::unique_ptr<FeatureHost>>;
+
+// Creates the configured features that this peer can run, and lists them in
+// core.config.gossip.features.
+[[nodiscard]] FeatureHosts host_features(ReplicaCore& core, SlackCalls& calls);
+
+}  // namespace node

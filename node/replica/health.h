@@ -1,0 +1,28 @@
+// Answers /healthz and /readyz, and logs changes in readiness.
+#pragma once
+
+#include <string_view>
+
+#include "node/replica/core.h"
+
+namespace node {
+
+class Health {
+ public:
+  Health(ReplicaCore& core, crdt::Instant now) : core_(core), began_(now) {}
+
+  // Returns false, without replying, if the request is for another path.
+  [[nodiscard]] bool serve(const crdt::Now& now, const HttpRequest& http);
+  void tick(const crdt::Now& now);
+
+  // Returns why load balancers should avoid this peer, or "" if it is ready.
+  [[nodiscard]] std::string_view why_not_ready(const crdt::Now& now);
+
+ private:
+  ReplicaCore& core_;
+  crdt::Instant began_;
+  bool started_ = false;  // All peers were heard once, or the wait for them has ended.
+  std::string_view logged_not_ready_ = "starting";
+};
+
+}  // namespace node

@@ -1,0 +1,39 @@
+// One feature's cursor in the replication log.
+//
+// The saved cursor stays before the feature's oldest unfinished row, so a restart reports that row
+// again. It is saved only in transactions that append to the log, so it adds no disk sync.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "crdt/repository/repository.h"
+#include "slack/feature/feature.h"
+
+namespace node {
+
+class LogFollower {
+ public:
+  // Both arguments must outlive this object.
+  LogFollower(crdt::Repository& repository, const slack::Manifest& manifest);
+
+  // Reports a bounded number of new rows to the feature.
+  void deliver(slack::Feature& feature, slack::FeatureContext& context);
+  // Call at the end of every batch. Saves the cursor if that is due.
+  void checkpoint(crdt::Instant now, const slack::Feature& feature);
+
+  // Returns when to call deliver() again, if rows remain.
+  [[nodiscard]] std::optional<crdt::Instant> wake_at(crdt::Instant now) const;
+
+ private:
+  [[nodiscard]] bool behind() const;
+
+  crdt::Repository& repository_;
+  const slack::Manifest& manifest_;
+  std::uint64_t last_head_;  // The end of the log after the previous batch.
+  std::uint64_t delivered_;
+  crdt::Instant paused_until_ = crdt::Instant::min();
+  crdt::Instant checkpoint_at_ = crdt::Instant::min();
+};
+
+}  // namespace node

@@ -1,0 +1,191 @@
+#include "node/replica/request_router.h"
+
+#include <utility>
+
+#include "crdt/base/check.h"
+#include "crdt/base/planted.h"
+#include "crdt/repository/keyspace.h"
+#include "crdt/types/handled_set.h"
+#include "node/state/records.h"
+#include "slack/outbound/reply.h"
+
+namespace node {
+namespace {
+
+constexpr std::size_t kDeferredMax = 256;  // More button presses than arrive in a second.
+// Replication takes milliseconds, and Slack gives up after three seconds.
+constexpr std::chrono::seconds kDeferFor{1};
+
+constexpr const char* kReadOnlyText =
+    "This peer cannot store changes at the moment (its disk is full or failing), so nothing was "
+    "changed. Please try again: the next attempt may reach another peer.";
+constexpr const char* kCatchingUpText =
+    "This peer came back with an older copy of its data and is still fetching what it missed, so "
+    "nothing was changed. Please try again: the next attempt may reach another peer.";
+constexpr const char* kRemovedText =
+    "This peer was removed from its cluster, so nothing was changed. Please tell your Muster "
+    "operator, and try again: the next attempt may reach another peer.";
+constexpr const char* kJoiningText =
+    "This peer is joining its cluster and does not hold all of it yet, so nothing was changed. "
+    "Please try again: the next attempt may reach another peer.";
+constexpr const char* kDamagedText =
+    "This peer's copy of the channel is damaged, so nothing was changed. It is being fetched from "
+    "the other peers: please try again in a moment.";
+constexpr const char* kFullText =
+    "Muster keeps as much of this channel as it can, so nothing was changed. Please go on in "
+    "another channel.";
+
+HttpReply empty_reply(const Delivery& delivery) { return {delivery.exchange, 200, "text/plain"}; }
+
+template <class Kind>
+bool delivers(const Delivery& delivery) {
+  return std::holds_alternative<Kind>(delivery.request);
+}
+
+}  // namespace
+
+void RequestRouter::serve(const crdt::Now& now, Delivery delivery) {
+  if (delivers<slack::ButtonPress>(delivery)) ++core_.counters.slack_presses;
+  const bool is_command = slack::command_in(delivery.request) != nullptr;
+  ++(is_command ? core_.counters.slack_commands : core_.counters.slack_events);
+  if (dispatch(now, delivery, deferred_.size() < kDeferredMax)) return;
+  deferred_.push_back({std::move(delivery), now.steady + kDeferFor});
+}
+
+void RequestRouter::retry_deferred(const crdt::Now& now) {
+  std::erase_if(deferred_, [&](const Deferred& deferred) {
+    return dispatch(now, deferred.delivery, now.steady < deferred.until);
+  });
+}
+
+void RequestRouter::cancel(ExchangeId exchange) {
+  std::erase_if(deferred_, [&](const Deferred& one) { return one.delivery.exchange == exchange; });
+}
+
+std::optional<crdt::Instant> RequestRouter::wake_at() const {
+  return deferred_.empty() ? std::nullopt : std::optional(deferred_.front().until);
+}
+
+bool RequestRouter::dispatch(const crdt::Now& now, const Delivery& delivery, bool may_defer) {
+  FeatureHost* host = routes_.find(delivery.request);
+  const std::string key = host ? host->feature().document_key(delivery.request) : std::string();
+  if (key.empty() || !crdt::keyspace::valid_document_key(key)) {
+    send(empty_reply(delivery));  // Slack disables apps that refuse its events.
+    return true;
+  }
+  const crdt::Document* document = admit(now, delivery, key);
+  if (document == nullptr) return true;
+  const bool retry = crdt::is_handled(*document, slack::request_origin(delivery.request).id);
+  if (retry && replay(delivery, *document)) return true;
+
+  // For a retry whose stored reply has not arrived, only the feature's reply is used.
+  slack::Outcome outcome = host->handle(now, delivery.request, key);
+  if (outcome.defer && may_defer) return false;
+  if (retry || !outcome.changes() || crdt::planted(crdt::Bug::kCanary)) {
+    send(respond(now, delivery, outcome.reply));
+  } else if (core_.read_only()) {
+    decline(now, delivery, kReadOnlyText);
+  } else {
+    store(now, delivery, key, outcome);
+  }
+  return true;
+}
+
+const crdt::Document* RequestRouter::admit(const crdt::Now& now, const Delivery& delivery,
+                                           const std::string& key) {
+  const auto state = core_.member_state();
+  if (state == gossip::RosterState::kRemoved) {
+    decline(now, delivery, kRemovedText);
+  } else if (state == gossip::RosterState::kJoining) {
+    decline(now, delivery, kJoiningText);
+  } else if (!core_.repository.catching_up().empty()) {
+    decline(now, delivery, kCatchingUpText);
+  } else if (const auto document = core_.repository.document(key)) {
+    return *document;
+  } else {
+    core_.note(Level::kError, delivery.uuid, document.error().message);
+    decline(now, delivery, kDamagedText);
+  }
+  return nullptr;
+}
+
+bool RequestRouter::replay(const Delivery& delivery, const crdt::Document& document) {
+  HttpReply reply = empty_reply(delivery);
+  if (const auto* command = std::get_if<slack::SlashCommand>(&delivery.request)) {
+    const auto handling = find_handling(core_.repository, document, command->id);
+    if (!handling || !*handling) return false;
+    auto body = slack::reply_again((*handling)->answer);
+    if (!body) return false;
+    reply = {delivery.exchange, 200, kJson, *std::move(body)};
+  }
+  ++core_.counters.slack_retries;
+  send(std::move(reply));
+  return true;
+}
+
+void RequestRouter::store(const crdt::Now& now, const Delivery& delivery, const std::string& key,
+                          slack::Outcome& outcome) {
+  const slack::RequestOrigin origin = slack::request_origin(delivery.request);
+  const std::uint64_t row = core_.repository.head() + 1;
+  slack::FinishedChange finished = slack::finish_change(outcome, row, now.wall);
+  if (crdt::planted(crdt::Bug::kCoreMissing) && !core_.peer->complete()) {
+    std::erase_if(finished.delta.written,
+                  [](const crdt::Leaf& leaf) { return leaf.path.ends_with("/core"); });
+  }
+  crdt::Change change;
+  change.records.reserve(2);
+  if (!outcome.timeline_entry.empty()) {
+    const auto time = crdt::planted(crdt::Bug::kTimelineByLocalClock) ? now.wall : origin.signed_at;
+    change.records.push_back(
+        timeline_record(key, time, origin.id, std::move(outcome.timeline_entry)));
+  }
+  const Handling handling{std::move(finished.answer),
+                          std::move(finished.detail),
+                          {origin.signed_at, crdt::document_id(key)}};
+  change.records.push_back(request_record(core_.self, row, handling));
+  change.deltas.push_back({key, std::move(finished.delta)});
+
+  const auto committed = core_.commit(change);
+  if (!committed) {
+    core_.note(Level::kError, delivery.uuid, committed.error().message);
+    return decline(now, delivery, kDamagedText);
+  }
+  if (committed->applied == crdt::Applied::kTooLarge) {
+    return send(respond(now, delivery, slack::plain_message(kFullText)));
+  }
+  CHECK(committed->applied == crdt::Applied::kApplied);
+  ++core_.counters.changes;
+  if (core_.config.debug_notices) {
+    core_.note(Level::kDebug, delivery.uuid,
+               std::string("stored ").append(outcome.verb) + " in " + key);
+  }
+  if (outcome.confirmation && delivers<slack::ButtonPress>(delivery)) outcome.reply.reset();
+  held_.hold(now.steady, committed->seq, respond(now, delivery, outcome.reply));
+}
+
+HttpReply RequestRouter::respond(const crdt::Now& now, const Delivery& delivery,
+                                 const std::optional<slack::Message>& message) {
+  const slack::SlashCommand* command = slack::command_in(delivery.request);
+  if (!message || command == nullptr) return empty_reply(delivery);
+  std::string body = slack::to_ephemeral_json(*message);
+  if (delivers<slack::SlashCommand>(delivery))
+    return {delivery.exchange, 200, kJson, std::move(body)};
+  // Slack ignores the response to a press. A late message would confuse, so it is not retried.
+  calls_.call(now.steady, {command->installation(), slack::kPostEphemeral},
+              slack::ephemeral_arguments(command->channel_id, command->user_id, body));
+  return empty_reply(delivery);
+}
+
+// After a 503 Slack retries an event, but shows a user nothing. The shipped HAProxy configuration
+// tries other peers and turns the last 503 into a 200.
+void RequestRouter::decline(const crdt::Now& now, const Delivery& delivery, std::string_view text) {
+  const slack::Message message = slack::plain_message(text);
+  if (delivery.balanced || delivers<slack::EventCallback>(delivery)) {
+    return send({delivery.exchange, 503, kJson, slack::to_ephemeral_json(message)});
+  }
+  send(respond(now, delivery, message));
+}
+
+void RequestRouter::send(HttpReply reply) { core_.effects.replies.push_back(std::move(reply)); }
+
+}  // namespace node

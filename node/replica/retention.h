@@ -1,0 +1,41 @@
+// Advances the retention cutoff and repeats purges. node/state/retention.h states the rules.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/replica/core.h"
+
+namespace node {
+
+class Retention {
+ public:
+  Retention(ReplicaCore& core, crdt::Instant now)
+      : core_(core), check_at_(now + core.config.retention.look_every) {}
+
+  // Tells gossip the newest cutoff to accept from other peers. REQUIRES a writable replica.
+  void limit_cutoff(const crdt::Now& now);
+  void tick(const crdt::Now& now);
+
+  [[nodiscard]] crdt::Instant wake_at() const { return check_at_; }
+  [[nodiscard]] RetentionStatus status() const;
+
+ private:
+  [[nodiscard]] std::optional<crdt::WallTime> slack_now(const crdt::Now& now) const;
+  void move_cutoff(const crdt::Now& now, crdt::WallTime before, std::chrono::seconds keep);
+  void repeat_purges(const crdt::Now& now);
+  [[nodiscard]] bool purge(const crdt::Now& now, const std::string& key, crdt::WallTime before);
+
+  ReplicaCore& core_;
+  crdt::Instant check_at_;
+  gossip::Census census_;
+  std::vector<std::string> missing_;    // Peers that blocked the cutoff at the last check.
+  std::vector<std::string> waits_for_;  // Peers that blocked it at the last two checks.
+  bool waits_for_slack_ = false;        // Records are overdue, but only by this peer's own clock.
+  std::map<std::string, std::uint64_t> purged_;  // By document: the row at which it was clean.
+  std::string purged_last_;                      // The document that was checked last.
+};
+
+}  // namespace node

@@ -1,0 +1,42 @@
+#include "node/replica/route_table.h"
+
+#include "crdt/base/check.h"
+
+namespace node {
+
+RouteTable::RouteTable(const FeatureHosts& hosts) {
+  for (const auto& host : hosts) {
+    const auto add = [&](Routes& routes, const std::vector<std::string_view>& names) {
+      for (const std::string_view name : names) {
+        const bool unclaimed = routes.emplace(name, host.get()).second;
+        CHECK(unclaimed);
+      }
+    };
+    add(commands_, host->manifest().commands);
+    add(action_prefixes_, host->manifest().action_prefixes);
+    add(events_, host->manifest().events);
+  }
+}
+
+FeatureHost* RouteTable::find(const slack::Request& request) const {
+  const auto exact = [](const Routes& routes, std::string_view name) {
+    const auto found = routes.find(name);
+    return found == routes.end() ? nullptr : found->second;
+  };
+  if (const auto* command = std::get_if<slack::SlashCommand>(&request)) {
+    FeatureHost* host = exact(commands_, command->command);
+    return host != nullptr ? host : exact(commands_, "");
+  }
+  if (const auto* event = std::get_if<slack::EventCallback>(&request)) {
+    return exact(events_, event->event_type);
+  }
+  FeatureHost* longest = nullptr;
+  if (const auto* press = std::get_if<slack::ButtonPress>(&request)) {
+    for (const auto& [prefix, host] : action_prefixes_) {  // Longer matches sort later.
+      if (press->action_id.starts_with(prefix)) longest = host;
+    }
+  }
+  return longest;
+}
+
+}  // namespace node

@@ -1,0 +1,69 @@
+// Sends the Web API calls of all features through one rate limiter, and routes their results.
+//
+// A rate limit or a transport failure delays one method of one installation. An invalid bot token
+// delays all calls that use it. Every other error is left to the caller.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "node/replica/core.h"
+#include "slack/feature/context.h"
+#include "slack/outbound/rate_budget.h"
+#include "slack/outbound/web_api.h"
+
+namespace node {
+
+[[nodiscard]] slack::ClusterView cluster_view(const ReplicaCore& core);
+
+class SlackCalls {
+ public:
+  using OnResult = std::function<void(const crdt::Now&, slack::CallId, const slack::ApiOutcome&)>;
+
+  // Ids start at the random replica id, because calls of a previous Replica may still be answered.
+  explicit SlackCalls(ReplicaCore& core) : core_(core), next_id_(core.self.value >> 1) {}
+
+  [[nodiscard]] crdt::Instant next_at(crdt::Instant now, const slack::CallTarget& target);
+
+  // Returns nothing if this peer cannot call Slack or next_at() is in the future.
+  std::optional<slack::CallId> call(crdt::Instant now, const slack::CallTarget& target,
+                                    std::string arguments, OnResult on_result = {});
+
+  // Ignores answers to unknown calls.
+  void complete(const crdt::Now& now, const ApiAnswer& answer);
+
+  void add_to(Status& status) const;
+
+ private:
+  struct InFlight {
+    slack::CallTarget target;
+    OnResult on_result;
+  };
+
+  struct Outage {
+    int failures = 0;
+    crdt::Instant until;
+  };
+
+  // An installation and a method. An empty method stands for the installation's bot token.
+  using OutageKey = std::pair<std::string, std::string_view>;
+
+  [[nodiscard]] bool enabled() const { return core_.config.slack_calls && !core_.read_only(); }
+  void track_outage(crdt::Instant now, const OutageKey& key, bool failed);
+
+  ReplicaCore& core_;
+  std::uint64_t next_id_;
+  std::map<ApiCallId, InFlight> in_flight_;
+  slack::RateBudget budget_;
+  std::map<OutageKey, Outage> outages_;
+  std::uint64_t sent_ = 0;
+  std::uint64_t rate_limited_ = 0;
+  std::uint64_t unanswered_ = 0;
+  std::uint64_t refused_ = 0;
+};
+
+}  // namespace node

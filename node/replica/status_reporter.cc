@@ -1,0 +1,73 @@
+#include "node/replica/status_reporter.h"
+
+#include <algorithm>
+
+#include "slack/incident/model/tasks.h"
+
+namespace node {
+namespace {
+
+// Counting conflicts reads every document; beyond this the status would hold up commands.
+constexpr std::uint64_t kCountConflictsMax = 1'000;
+
+}  // namespace
+
+std::optional<std::uint64_t> StatusReporter::count_conflicts() {
+  if (core_.repository.digest().documents > kCountConflictsMax) return std::nullopt;
+  std::uint64_t count = 0;
+  const auto scanned =
+      core_.repository.scan_documents([&](const std::string&, const crdt::Document& document) {
+        const slack::incident::TaskList list = slack::incident::read_tasks(document);
+        count += std::count_if(list.tasks.begin(), list.tasks.end(),
+                               [](const auto& task) { return task.in_conflict(); });
+      });
+  if (!scanned) return std::nullopt;
+  return count;
+}
+
+Status StatusReporter::status(const crdt::Now& now) {
+  Status status;
+  status.name = core_.config.name;
+  status.run = core_.self;
+  status.read_only = core_.read_only();
+  status.complete = core_.peer && core_.peer->complete();
+  status.damage = core_.repository.damage_counts();
+  status.unreadable = core_.repository.unreadable();
+  status.log_head = core_.repository.head();
+  status.digest = core_.repository.digest();
+  status.conflicts = count_conflicts();
+  status.catching_up = core_.repository.catching_up();
+  if (core_.peer) {
+    status.peers = core_.peer->status();
+    status.roster_refused = {core_.peer->last_refusals().begin(),
+                             core_.peer->last_refusals().end()};
+  }
+  status.letter = core_.letter();
+  if (const gossip::Standing* self = core_.peer ? core_.peer->self() : nullptr) {
+    status.member_state = gossip::name_of(self->member.state);
+    if (self->member.name != core_.config.name) status.member_name = self->member.name;
+  }
+  if (core_.peer) status.rollbacks_found = core_.peer->rollbacks_found();
+  status.doubled = core_.peer && core_.peer->doubled();
+  const auto stranger = core_.peer ? core_.peer->stranger() : std::nullopt;
+  if (stranger) status.stranger = gossip::to_hex(*stranger);
+  for (gossip::PeerStatus& peer : status.peers) {
+    if (peer.lag > 0) peer.lag_age = log_history_.age_beyond(peer.their_cursor, now.steady);
+  }
+  status.clock_ahead = core_.slack_clock.ahead(now);
+  status.features = core_.config.gossip.features;
+  status.system = system_;
+  status.counters = core_.counters.by_name();
+  status.counters["records_purged"] = core_.repository.purged_records();
+  status.counters["roster_refused"] = core_.peer ? core_.peer->roster_refusals() : 0;
+  if (core_.peer) {
+    const gossip::Comparer::Counts& compared = core_.peer->comparer().counts();
+    status.counters["compared_same"] = compared.same;
+    status.counters["compared_differed"] = compared.differed;
+    status.counters["compared_octets"] = core_.peer->compare_octets();
+    status.counters["states_united"] = core_.peer->united();
+  }
+  return status;
+}
+
+}  // namespace node

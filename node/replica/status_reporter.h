@@ -1,0 +1,29 @@
+// Reports the store, replication and the machine in a Status.
+#pragma once
+
+#include <optional>
+
+#include "node/replica/core.h"
+
+namespace node {
+
+class StatusReporter {
+ public:
+  explicit StatusReporter(ReplicaCore& core) : core_(core) {}
+
+  void set_system(const SystemFacts& facts) { system_ = facts; }
+  // Samples the end of the log, so that a peer's lag can be given in seconds.
+  void tick(crdt::Instant now) { log_history_.take(now, core_.repository.head()); }
+
+  // Leaves readiness, retention and features' work for their owners to fill in.
+  [[nodiscard]] Status status(const crdt::Now& now);
+
+ private:
+  [[nodiscard]] std::optional<std::uint64_t> count_conflicts();
+
+  ReplicaCore& core_;
+  LogHistory log_history_;
+  std::optional<SystemFacts> system_;
+};
+
+}  // namespace node

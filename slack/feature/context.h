@@ -1,0 +1,91 @@
+// The services that the replica provides to a feature.
+//
+// Everything happens inside the current store transaction. Calls and pushes leave the peer only
+// after that transaction is durable.
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "crdt/base/instant.h"
+#include "crdt/base/result.h"
+#include "crdt/document/edit.h"
+#include "crdt/repository/repository.h"
+#include "slack/inbound/request.h"
+
+namespace slack {
+
+struct CallId {
+  std::uint64_t value = 0;
+
+  auto operator<=>(const CallId&) const = default;
+};
+
+// The parts of a Web API call that determine its credentials and rate limits.
+struct CallTarget {
+  std::string installation;  // Workspace (T...) or organization (E...).
+  std::string_view method;   // A static string, such as "chat.update".
+  std::string channel{};     // Set to apply the limit of one message per channel and second.
+  std::string token{};       // Empty selects the configured bot token.
+};
+
+struct ClusterView {
+  std::size_t peers = 1;
+  std::size_t reachable = 1;  // Includes this peer.
+  char letter = 'a';          // This peer's task-number suffix.
+
+  [[nodiscard]] bool partitioned() const { return reachable < peers; }
+};
+
+class FeatureContext {
+ public:
+  virtual ~FeatureContext() = default;
+
+  // This peer's clocks. Use `steady` for deadlines.
+  [[nodiscard]] virtual const crdt::Now& now() const = 0;
+  // The time according to recent Slack requests, or this peer's wall clock if there were none.
+  [[nodiscard]] virtual crdt::WallTime slack_time() const = 0;
+
+  // Returns an empty document for an unknown key, and an error while the stored one is corrupt.
+  // The pointer is valid until the next document(), edit(), update() or commit().
+  [[nodiscard]] virtual crdt::Result<const crdt::Document*> document(const std::string& key) = 0;
+  // Returns a hash that changes with every change to the document. Cheaper than reading it.
+  [[nodiscard]] virtual crdt::Result<std::uint64_t> version(const std::string& key) = 0;
+  [[nodiscard]] virtual crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) = 0;
+
+  // Starts an edit on behalf of a request. The edit is valid as long as a document() pointer, so
+  // read other documents first.
+  [[nodiscard]] virtual crdt::Result<crdt::Edit> edit(const std::string& key,
+                                                      const RequestOrigin& origin) = 0;
+  // Stores and replicates a change made by background work. Returns false if it was refused.
+  virtual bool commit(const crdt::Change& change) = 0;
+  // Edits one document at `time` and commits the result. `write` must not use the context's store.
+  bool update(const std::string& key, crdt::WallTime time,
+              const std::function<void(crdt::Edit&)>& write);
+  // Returns an id that no peer has used before.
+  [[nodiscard]] virtual crdt::RequestId unique_id() = 0;
+
+  // Returns the earliest time at which the shared rate limiter admits the call.
+  [[nodiscard]] virtual crdt::Instant next_call_at(const CallTarget& target) const = 0;
+  // Sends one call with JSON `arguments`, at most once. Feature::completed() receives the result,
+  // unless the replica restarts first. Returns nothing if the peer cannot call Slack or
+  // next_call_at() is in the future.
+  virtual std::optional<CallId> call(const CallTarget& target, std::string arguments) = 0;
+
+  // Whether this peer should do the work named by `key` now. Each side of a partition has an
+  // owner, so the work must tolerate being done twice.
+  [[nodiscard]] virtual bool owns(std::string_view key) const = 0;
+  // Whether every other peer is known to run at least this version of the feature.
+  [[nodiscard]] virtual bool all_peers_support(std::uint16_t version) const = 0;
+  [[nodiscard]] virtual ClusterView cluster() const = 0;
+
+  virtual void warn(std::string text) = 0;
+  // REQUIRES a counter that the manifest declares.
+  virtual void count(std::string_view counter) = 0;
+};
+
+}  // namespace slack

@@ -1,0 +1,65 @@
+// The interface between the replica and one Slack feature. See docs/features.md.
+//
+// A feature performs no I/O and holds only state that it can rebuild from the store: the replica
+// discards it after a failed commit. All methods run on the replica's thread.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/feature/backlog.h"
+#include "slack/feature/context.h"
+#include "slack/feature/manifest.h"
+#include "slack/feature/outcome.h"
+#include "slack/inbound/request.h"
+#include "slack/outbound/web_api.h"
+
+namespace slack {
+
+class Feature {
+ public:
+  virtual ~Feature() = default;
+
+  [[nodiscard]] virtual Manifest manifest() const = 0;
+
+  // --- Requests ---
+
+  // Returns the key of the document that a request reads or changes. The replica detects retries
+  // in that document. An empty or invalid key acknowledges the request without handling it.
+  [[nodiscard]] virtual std::string document_key(const Request&) const { return {}; }
+
+  // Handles an authenticated request that the manifest lists. Return the change in the outcome;
+  // do not commit it. `key` is the result of document_key(). Its document has just been loaded, so
+  // reading or editing it cannot fail unless another document is read first.
+  [[nodiscard]] virtual Outcome handle(FeatureContext&, const Request&,
+                                       const std::string& /*key*/) {
+    return {};
+  }
+
+  // --- Background work. Suspended while the peer is joining, catching up or read-only. ---
+
+  // Reports that a local or remote change touched `key` in log row `row`. The newest change to each
+  // key is reported at least once. Return false to have the row reported again later.
+  virtual bool changed(FeatureContext&, std::string_view /*key*/, std::uint64_t /*row*/) {
+    return true;
+  }
+
+  // Returns the oldest reported row whose work is unfinished. A restart reports it again.
+  [[nodiscard]] virtual std::optional<std::uint64_t> oldest_pending_row() const { return {}; }
+
+  // Runs at the end of every batch, so it must be cheap when idle. Returns the next deadline.
+  virtual std::optional<crdt::Instant> tick(FeatureContext&) { return {}; }
+
+  // Receives the result of FeatureContext::call().
+  virtual void completed(FeatureContext&, CallId, const ApiOutcome&) {}
+
+  [[nodiscard]] virtual Backlog backlog() const { return {}; }
+};
+
+using Features = std::vector<std::unique_ptr<Feature>>;
+
+}  // namespace slack

@@ -1,0 +1,40 @@
+// A feature's description of itself. The replica reads it once, at startup.
+#pragma once
+
+#include <cstdint>
+#include <limits>
+#include <string_view>
+#include <vector>
+
+namespace slack {
+
+struct CounterInfo {
+  std::string_view name;  // Exported as muster_<name>_total.
+  std::string_view help;
+};
+
+// All views must refer to static strings.
+struct Manifest {
+  std::string_view name;  // Announced to peers and stored with the log cursor. Never rename it.
+  std::uint16_t version = 1;
+
+  // Requests to route to Feature::handle(). No two features may list the same entry.
+  std::vector<std::string_view> commands{};         // Such as "/poll". "" takes unclaimed commands.
+  std::vector<std::string_view> action_prefixes{};  // Of a button's action_id. The longest wins.
+  std::vector<std::string_view> events{};           // Event types, such as "user_change".
+
+  // Prefixes of the document and record keys to report to Feature::changed().
+  std::vector<std::string_view> key_prefixes{};
+  // How many of the newest log rows to report if the store has no cursor for this feature.
+  std::uint64_t initial_rows = std::numeric_limits<std::uint64_t>::max();
+
+  std::vector<std::string_view> bot_scopes{};
+  std::vector<CounterInfo> counters{};
+
+  // If set, a peer that cannot call Slack neither runs nor announces the feature.
+  bool needs_bot_token = false;
+  // If set, releases that announce no features run this one too and may own its work.
+  bool predates_announcements = false;
+};
+
+}  // namespace slack

@@ -1,0 +1,48 @@
+// What a feature decided about one request.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "crdt/base/instant.h"
+#include "crdt/document/edit.h"
+#include "slack/outbound/blocks.h"
+
+namespace slack {
+
+struct Outcome {
+  // Encodes what a delta changes in a document, for the request record.
+  using Describe = std::string (*)(const crdt::Document&, const crdt::Delta&,
+                                   const crdt::RequestId&, crdt::ReplicaId);
+
+  // Shown only to the sender. Events have no reply.
+  std::optional<Message> reply{};
+  // The reply only confirms success, so it is not shown after a button press.
+  bool confirmation = false;
+  // The request refers to a change that has not reached this peer. The replica calls handle() again
+  // for up to a second, and sends `reply` if the change does not arrive.
+  bool defer = false;
+
+  // The change to the document named by Feature::document_key(), from FeatureContext::edit().
+  std::optional<crdt::Edit> edit{};
+  // An optional timeline record. It must depend on the request alone, so that all peers agree.
+  std::string timeline_entry{};
+  Describe describe = nullptr;
+  std::string_view verb = "change";  // A static string for the debug log.
+
+  [[nodiscard]] bool changes() const { return edit && !edit->empty(); }
+};
+
+struct FinishedChange {
+  crdt::Delta delta;
+  std::string answer;  // The encoded reply, which answers retries.
+  std::string detail;  // The result of Outcome::describe.
+};
+
+// Adds the request's idempotency marker to the edit and consumes it. `row` is the log row that the
+// change will get. The replica calls this; features do not. REQUIRES outcome.changes().
+[[nodiscard]] FinishedChange finish_change(Outcome& outcome, std::uint64_t row, crdt::WallTime now);
+
+}  // namespace slack

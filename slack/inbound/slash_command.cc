@@ -1,0 +1,45 @@
+#include "slack/inbound/slash_command.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "crdt/base/planted.h"
+#include "slack/text/ascii.h"
+
+namespace slack {
+namespace {
+
+bool is_slack_id(std::string_view id) {
+  return !id.empty() && id.size() <= kSlackIdCharsMax &&
+         std::all_of(id.begin(), id.end(), [](char c) {
+           return is_letter(c) || is_digit(c) || c == '-' || c == '_' || c == '.';
+         });
+}
+
+}  // namespace
+
+std::optional<Rejection> validate_ids(const SlashCommand& command) {
+  if (!is_slack_id(command.installation())) return Rejection{400, "the form names no team"};
+  if (!is_slack_id(command.channel_id)) return Rejection{400, "the form names no channel"};
+  if (!is_slack_id(command.user_id)) return Rejection{400, "the form names no user"};
+  return std::nullopt;
+}
+
+Request parse_slash_command(const FieldReader& field, crdt::WallTime signed_at,
+                            std::string_view delivery_id) {
+  const auto text = [&](std::string_view name) { return std::string(field(name)); };
+  SlashCommand command{
+      text("team_id"),    text("enterprise_id"), field("is_enterprise_install") == "true",
+      text("channel_id"), text("user_id"),       text("user_name"),
+      text("command"),    text("text"),          signed_at,
+      crdt::RequestId{}};
+  if (!command.command.starts_with('/')) return Rejection{400, "the form names no command"};
+  if (auto rejection = validate_ids(command)) return *std::move(rejection);
+  const bool unnamed = crdt::planted(crdt::Bug::kNamedBySignature);
+  const std::string_view trigger = unnamed ? std::string_view() : field("trigger_id");
+  command.id = crdt::request_id_of(
+      {field("api_app_id"), command.installation(), trigger.empty() ? delivery_id : trigger});
+  return command;
+}
+
+}  // namespace slack

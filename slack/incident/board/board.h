@@ -1,0 +1,66 @@
+// Performs the steps for one channel's board: makes each Web API call and records its result.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "slack/feature/context.h"
+#include "slack/incident/board/channel_id.h"
+#include "slack/incident/board/steps.h"
+#include "slack/outbound/web_api.h"
+
+namespace slack::incident {
+
+struct BoardState {
+  BoardRecord record;
+  BoardGoal goal;
+};
+
+class Board {
+ public:
+  explicit Board(ChannelId id) : id_(std::move(id)) {}
+
+  // Returns nothing while one of the channel's documents is corrupt.
+  [[nodiscard]] std::optional<BoardState> read(FeatureContext& context) const;
+
+  [[nodiscard]] CallTarget target(const BoardStep& step) const {
+    return {id_.installation, step.method(), id_.channel};
+  }
+
+  // Starts a step. Returns nothing if it needed no call or its record could not be written.
+  // REQUIRES !calling(), and that the rate limiter admits target(step).
+  [[nodiscard]] std::optional<CallId> start(FeatureContext& context, const BoardState& state,
+                                            const BoardStep& step);
+
+  [[nodiscard]] bool calling() const { return call_.has_value(); }
+
+  // Records the result of the call and returns its method. REQUIRES calling().
+  std::string_view finish(FeatureContext& context, const ApiOutcome& outcome);
+
+ private:
+  struct Call {
+    BoardStep step;
+    Shown shown;       // What a post or an update shows. Other steps set only the version.
+    std::string id{};  // Recorded before a post or an update is sent.
+  };
+
+  // Each returns the arguments of the call, or nothing if none is to be made.
+  std::optional<std::string> prepare(FeatureContext& context, const BoardRecord& record,
+                                     Call& call);
+  std::optional<std::string> prepare_drawing(FeatureContext& context, const BoardRecord& record,
+                                             Call& call);
+
+  void record_success(FeatureContext& context, crdt::Edit& edit, Call call,
+                      const std::string& body);
+  void record_history(crdt::Edit& edit, const std::string& intent, const std::string& body);
+  void record_refusal(FeatureContext& context, crdt::Edit& edit, const Call& call,
+                      const ApiOutcome& outcome);
+
+  ChannelId id_;
+  std::optional<Call> call_;
+  std::string searched_intent_;
+  std::string history_cursor_;  // The next page of the search for searched_intent_.
+};
+
+}  // namespace slack::incident
