@@ -50,9 +50,9 @@ constexpr const char* kFooter = R"(What it does
 Faults
   partition one-way bridge ring flapping swizzle | resets flips drips slow-link half-open replay |
   crash power-loss all-down pause wipe rollback clone | disk-error read-error disk-full slow-disk
-  lying-disk | clock-step far-clock | slack-429 slack-5xx slack-timeout slack-down | broken (a
-  minority that never comes back) | during-join (a cut, a reset or a death of joiner or sponsor at
-  some moment of a join; only where there are operators).
+  lying-disk | clock-step far-clock | slack-429 slack-5xx slack-timeout slack-down slack-refusals |
+  broken (a minority that never comes back) | during-join (a cut, a reset or a death of joiner or
+  sponsor at some moment of a join; only where there are operators).
   In one run of ten, unless named: put-back, flip-stored. In half of those with operators:
   during-join.
   --faults partition,crash allows just these, and uses all of them; --faults none uses none. Of

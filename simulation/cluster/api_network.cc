@@ -1,6 +1,7 @@
 #include "simulation/cluster/api_network.h"
 
 #include <algorithm>
+#include <array>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
@@ -19,6 +20,16 @@ constexpr std::uint64_t kHundredPercent = 100;
 constexpr std::uint64_t kRetryAfterMax = 30;
 constexpr Duration kDecided = 100ms;  // What a node had decided by then leaves with its commit.
 
+// Picks one of the errors that Slack documents for `method`.
+std::string_view pick_error(std::string_view method, std::uint64_t choice) {
+  if (method == "chat.update" && choice % 3 == 0) {
+    return choice % 2 == 0 ? "edit_window_closed" : "update_failed";
+  }
+  constexpr std::array kErrors{"missing_scope", "no_permission", "not_in_channel", "invalid_auth",
+                               "team_added_to_org"};
+  return kErrors[choice % kErrors.size()];
+}
+
 }  // namespace
 
 ApiNetwork::ApiNetwork(const Options& options, Scheduler& scheduler, Coverage& coverage)
@@ -34,6 +45,7 @@ ApiNetwork::Fate ApiNetwork::draw_fate(NodeIndex from) {
   const SlackWeather& weather = weather_[from];
   Dice& dice = dice_[from];
   if (weather.down) return dice.chance(1, 2) ? Fate::kLost : Fate::kRefused;
+  if (dice.chance(weather.error_percent, kHundredPercent)) return Fate::kError;
   if (dice.chance(weather.limited_percent, kHundredPercent)) return Fate::kLimited;
   if (dice.chance(weather.failed_percent, kHundredPercent)) {
     return dice.chance(1, 4) ? Fate::kFailedDone : Fate::kFailed;
@@ -100,6 +112,12 @@ void ApiNetwork::arrive(const node::ApiCall& call, Fate fate, Duration back,
       coverage_.reach(Mark::kCallFailed);
       reply = {503, {}, "<html>Server Error</html>"};
       break;
+    case Fate::kError: {
+      coverage_.reach(Mark::kCallRefused);
+      const auto error = pick_error(call.method, static_cast<std::uint64_t>(back.count()));
+      reply.body = nlohmann::json{{"ok", false}, {"error", error}}.dump();
+      break;
+    }
     case Fate::kRefused:
       reply.status = 0;
       break;

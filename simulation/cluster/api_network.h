@@ -28,13 +28,14 @@ struct SlackWeather {
   std::uint64_t failed_percent = 0;   // Told that something failed; some are done nevertheless.
   std::uint64_t lost_percent = 0;     // No answer; half of them are done.
   bool down = false;                  // Nothing gets there.
+  std::uint64_t error_percent = 0;    // Refused with an error code, and not executed.
 };
 
 class ApiNetwork {
  public:
   static constexpr const char* kToken = "xoxb-simulation";
   static constexpr Duration kTimeout = 10s;     // As node/net/slack_client.h.
-  static constexpr Duration kDoneWithin = 25s;  // node::BoardKeeper counts on kCallEnds.
+  static constexpr Duration kDoneWithin = 25s;  // Below slack::incident::kCallEnds.
 
   using OnAnswer = std::function<void(node::ApiAnswer answer)>;
 
@@ -56,7 +57,7 @@ class ApiNetwork {
   void check_manners(Duration length, Verdict& verdict) const;
 
  private:
-  enum class Fate { kReached, kLimited, kFailed, kFailedDone, kLost, kLostDone, kRefused };
+  enum class Fate { kReached, kLimited, kFailed, kFailedDone, kLost, kLostDone, kRefused, kError };
 
   [[nodiscard]] Fate draw_fate(NodeIndex from);
   void arrive(const node::ApiCall& call, Fate fate, Duration back, const OnAnswer& on_answer);

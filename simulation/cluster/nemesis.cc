@@ -234,6 +234,7 @@ void Nemesis::begin_slack_fault(const Fault& fault) {
     if (fault.kind == FaultKind::kSlackLimited) weather.limited_percent = percent;
     if (fault.kind == FaultKind::kSlackFailing) weather.failed_percent = percent;
     if (fault.kind == FaultKind::kSlackSilent) weather.lost_percent = percent;
+    if (fault.kind == FaultKind::kSlackRefusing) weather.error_percent = percent;
     if (fault.kind == FaultKind::kSlackDown) weather.down = true;
     later(fault.lasts, [this, node] { cluster_.api().weather(node) = {}; });
   }

@@ -66,6 +66,7 @@ std::string_view name_of(Mark mark) {
       "Slack answered a call",
       "Slack told a node to call later",
       "Slack failed at a call",
+      "Slack refused a call",
       "a call was lost",
       "a call was done, and its answer lost",
   };

@@ -74,6 +74,7 @@ enum class Mark {
   kCallAnswered,   // Of Slack's Web API.
   kCallLimited,
   kCallFailed,
+  kCallRefused,
   kCallLost,
   kCallDoneUnanswered,
 };

@@ -36,7 +36,7 @@ gossip::Config gossip_config(const std::string& self, const std::set<std::string
     if (name != self) config.peers.push_back({name, name, public_key_of(key_of(name))});
   }
   // As long as all links are up an offer only moves a cursor, which saves work when one breaks. At
-  // 200 ms, as in production, offers take 46 of 59 messages for each operation: under steady load
+  // 200 ms, offers take 46 of 59 messages for each operation: under steady load
   // no cursor is ever as far as the rows that are offered by their source.
   config.offer_after = 30s;
   config.linger = 3s;  // Without: 15 messages more.

@@ -48,6 +48,7 @@ const std::vector<FaultInfo> kAll{
     {FaultKind::kSlackFailing, "slack-5xx", "Slack fails at calls of {nodes}", true},
     {FaultKind::kSlackSilent, "slack-timeout", "calls of {nodes} get no answer", true},
     {FaultKind::kSlackDown, "slack-down", "{nodes} cannot reach Slack", true},
+    {FaultKind::kSlackRefusing, "slack-refusals", "Slack refuses calls of {nodes}", true},
 };
 
 std::set<FaultKind> default_faults() {

@@ -56,10 +56,11 @@ enum class FaultKind {
   // Where nodes join.
   kDuringJoin,  // A joiner or its sponsor is cut off, reset or killed at some moment of a join.
   // Calls of Slack's Web API.
-  kSlackLimited,  // Slack wants to be left alone for a while.
-  kSlackFailing,  // It says that something failed.
-  kSlackSilent,   // No answer comes; the call may be done.
-  kSlackDown,     // For up to an hour.
+  kSlackLimited,   // Slack wants to be left alone for a while.
+  kSlackFailing,   // It says that something failed.
+  kSlackSilent,    // No answer comes; the call may be done.
+  kSlackDown,      // For up to an hour.
+  kSlackRefusing,  // It answers with error codes such as missing_scope.
 };
 
 [[nodiscard]] inline bool is_about_slack(FaultKind kind) {
