@@ -79,7 +79,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: muster
-          image: registry.example.com/muster:0.1.0
+          image: registry.example.com/muster:0.2.0
           command: [/usr/bin/muster]
           args: [serve, --config, /etc/muster/$(POD_NAME)/config.json]
           env:
