@@ -14,8 +14,8 @@ namespace gossip {
 
 class Readiness {
  public:
-  // After a start, the time allowed for links to open before absent peers are ignored.
-  static constexpr std::chrono::seconds kStartupWait{2};
+  // Time for an absent neighbour to link, or to refute a suspicion, before it is ignored.
+  static constexpr std::chrono::seconds kAbsentWait{2};
   // Time for an announcement to reach the previous owner before this peer starts working.
   static constexpr std::chrono::milliseconds kHandover{250};
   // Longer than the failure detector needs to suspect a peer whose link closed.
@@ -37,7 +37,7 @@ class Readiness {
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const { return wake_at_; }
 
  private:
-  std::optional<crdt::Instant> started_at_;
+  std::optional<crdt::Instant> caught_up_since_;
   std::optional<crdt::Instant> announced_at_;
   std::optional<crdt::Instant> behind_since_;
   std::optional<crdt::Instant> wake_at_;

@@ -24,6 +24,7 @@
 #include "crdt/document/document.h"
 #include "crdt/document/edit.h"
 #include "crdt/document/leaf.h"
+#include "crdt/base/instant.h"
 
 namespace slack::incident {
 
