@@ -53,7 +53,7 @@ const std::vector<std::string> kFolders = {"crdt", "gossip",     "slack",
 struct Ban {
   std::string name;
   std::string instead;
-  std::string except = "";  // The one file that may.
+  std::set<std::string> except = {};  // Files that may use the name.
 };
 
 const std::string kEffects = "return it in an effect and let the driver do it";
@@ -82,7 +82,10 @@ const std::vector<Ban> kPureBans = {
     {"sleep_until", "ask for a wake-up (Effects::wake_at)"},
     {"usleep", "ask for a wake-up (Effects::wake_at)"},
     {"getenv", "take the setting as an argument"},
-    {"throw", "return crdt::Error in a crdt::Result, or CHECK", "crdt/base/result.h"},
+    // Boost requires a throwing hook next to each error type of a result.
+    {"throw",
+     "return crdt::Error in a crdt::Result, or CHECK",
+     {"crdt/base/result.h", "node/core/store.h"}},
     {"ifstream", kEffects},
     {"ofstream", kEffects},
     {"fstream", kEffects},
@@ -90,7 +93,7 @@ const std::vector<Ban> kPureBans = {
     {"std::filesystem", kEffects},
     {"iostream", "return a notice; the driver logs it"},
     {"printf", "return a notice; the driver logs it"},
-    {"fprintf", "return a notice; the driver logs it", "crdt/base/check.cc"},
+    {"fprintf", "return a notice; the driver logs it", {"crdt/base/check.cc"}},
 };
 
 std::string finding(const SourceFile& file, std::size_t line, const std::string& what) {
@@ -128,7 +131,7 @@ Findings banned_names(const SourceFile& file) {
   for (const std::string& line : lines_of(code_of(file.text))) {
     ++number;
     for (const Ban& ban : kPureBans) {
-      if (file.path != ban.except && mentions(line, ban.name)) {
+      if (!ban.except.contains(file.path) && mentions(line, ban.name)) {
         found.push_back(finding(file, number, "'" + ban.name + "' in pure code; " + ban.instead));
       }
     }
@@ -354,7 +357,7 @@ TEST(TidyRule, CatchesAnIncludeAgainstTheDirection) {
       testing::SizeIs(1));
   EXPECT_THAT(wrong_directions({"tests/node/x_test.cc", "#include \"node/disk/lmdb_store.h\"\n"}),
               IsEmpty());
-  EXPECT_THAT(wrong_directions({"crdt/dot.cc", "#include \"dot.h\"\n"}),
+  EXPECT_THAT(wrong_directions({"crdt/document/dot.cc", "#include \"dot.h\"\n"}),
               ElementsAre(HasSubstr("not a path from the root")));
 }
 
@@ -380,9 +383,11 @@ TEST(TidyRule, CatchesEveryBannedNameAndSaysWhatToUseInstead) {
     EXPECT_THAT(banned_names({"gossip/peer/peer.cc", "auto x = " + ban.name + ";\n"}),
                 Contains(AllOf(HasSubstr(ban.name), HasSubstr(ban.instead))));
     EXPECT_THAT(banned_names({"node/main.cc", ban.name + ";\n"}), IsEmpty());
-    EXPECT_THAT(banned_names({ban.except, ban.name + ";\n"}), IsEmpty());
+    for (const std::string& path : ban.except) {
+      EXPECT_THAT(banned_names({path, ban.name + ";\n"}), IsEmpty());
+    }
   }
-  EXPECT_THAT(banned_names({"crdt/dot.cc", "#include \"lmdb.h\"\n"}), testing::SizeIs(1));
+  EXPECT_THAT(banned_names({"crdt/document/dot.cc", "#include \"lmdb.h\"\n"}), testing::SizeIs(1));
   EXPECT_THAT(banned_names({"node/replica/links.cc", "std::thread t;"}), testing::SizeIs(1));
 }
 
@@ -391,8 +396,9 @@ TEST(TidyRule, ReadsNeitherCommentsNorLiteralsNorPartsOfWords) {
       "// throw it\n/* getenv\n */ f(\"throw \\\" getenv\", R\"(\" throw)\", 'r'); int n = "
       "16'384;\n"
       "operand(1); std::snprintf(b); throw_error();\n";
-  EXPECT_THAT(banned_names({"crdt/dot.cc", text}), IsEmpty());
-  EXPECT_THAT(banned_names({"crdt/dot.cc", text + "throw 1;\n"}), ElementsAre(HasSubstr(":5:")));
+  EXPECT_THAT(banned_names({"crdt/document/dot.cc", text}), IsEmpty());
+  EXPECT_THAT(banned_names({"crdt/document/dot.cc", text + "throw 1;\n"}),
+              ElementsAre(HasSubstr(":5:")));
 }
 
 TEST(TidyRule, CatchesAHeaderWithoutHeadOrPragma) {
@@ -444,8 +450,9 @@ TEST(TidyRule, CatchesAFunctionOfMoreThanSeventyLinesWhereverItLies) {
 TEST(TidyRule, CatchesAUsingThatNothingUses) {
   const std::string text =
       "using a::Dot;\n  using b::kLimit;\nusing D = a::Dot;\nusing namespace c;\n";
-  EXPECT_THAT(unused_usings({"crdt/dot.cc", text}), ElementsAre(HasSubstr(":2: nothing uses kL")));
-  EXPECT_THAT(unused_usings({"crdt/dot.cc", text + "int n = kLimit;\n"}), IsEmpty());
+  EXPECT_THAT(unused_usings({"crdt/document/dot.cc", text}),
+              ElementsAre(HasSubstr(":2: nothing uses kL")));
+  EXPECT_THAT(unused_usings({"crdt/document/dot.cc", text + "int n = kLimit;\n"}), IsEmpty());
 }
 
 TEST(TidyRule, CatchesBeastInAHeaderAndInAFifthFile) {

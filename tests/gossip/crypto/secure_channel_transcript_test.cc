@@ -102,7 +102,7 @@ std::string conversation() {
   handshake(pair, transcript);
   talk(pair, transcript);
   return "Two secure channels talk: " + std::string("Noise_XX_25519_ChaChaPoly_BLAKE2b") +
-         ", the keys of tests/gossip/crypto/channel_pair.h.\n> begins a message, with its "
+         ", the keys of tests/gossip/channel_pair.h.\n> begins a message, with its "
          "length.\n" +
          transcript.text();
 }
