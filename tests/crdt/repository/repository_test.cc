@@ -8,6 +8,7 @@
 #include "crdt/document/edit.h"
 #include "crdt/repository/keyspace.h"
 #include "node/engine/memory_store.h"
+#include "tests/support/case_count.h"
 #include "tests/support/crdt/choices.h"
 
 namespace {
@@ -83,7 +84,7 @@ std::vector<std::string> documents_of(Repository& repository) {
 }
 
 TEST(Repository, TheDigestIsThatOfItsContentAfterAnyHistoryAndAfterReopening) {
-  for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+  for (std::uint64_t seed = 1; seed <= tests::case_count(10u, 60u); ++seed) {
     tests::SeededChoices choices(seed);
     Shelf a({1});
     Shelf b({2});

@@ -8,6 +8,7 @@
 #include "crdt/document/edit.h"
 #include "gossip/protocol/survey_wire.h"
 #include "gossip/protocol/wire.h"
+#include "tests/support/case_count.h"
 #include "tests/support/crdt/choices.h"
 #include "tests/support/gossip/hostile_peer.h"
 #include "tests/support/gossip/mesh.h"
@@ -212,7 +213,8 @@ TEST_F(PeerSurvey, APeerThatFallsSilentInTheMiddleOfItIsScannedForAMinuteLater) 
 // vouches for afterwards is there.
 TEST(PeerSurveyOfFew, NothingIsMissedThatChangesWhileItGoesOn) {
   std::size_t surveyed = 0;
-  for (std::uint64_t seed = 0; seed < 100; ++seed) {
+  const std::uint64_t seeds = tests::case_count(15, 100);
+  for (std::uint64_t seed = 0; seed < seeds; ++seed) {
     tests::SeededChoices choices(seed);
     const std::size_t nodes = 2 + choices.below(2);
     Mesh mesh(nodes, seed, surveying(1, 1 + choices.below(12)));
@@ -239,7 +241,7 @@ TEST(PeerSurveyOfFew, NothingIsMissedThatChangesWhileItGoesOn) {
     ASSERT_TRUE(mesh.equal()) << "seed " << seed;
     surveyed += heard.parts;
   }
-  EXPECT_GT(surveyed, 100u);
+  EXPECT_GT(surveyed, seeds);
 }
 
 // Who has no cursor is told of them by name: another history may hide behind each.

@@ -8,6 +8,7 @@
 #include "crdt/codec/codec.h"
 #include "crdt/document/context_hash.h"
 #include "crdt/repository/keyspace.h"
+#include "tests/support/case_count.h"
 #include "tests/support/crdt/choices.h"
 
 namespace {
@@ -359,7 +360,7 @@ TEST(Wire, AnErrorInTheLastMessageRefusesTheWholeFrame) {
 
 TEST(Wire, MutatedFramesNeverYieldWhatBreaksALimit) {
   Maker maker(2);
-  for (int i = 0; i < 100'000; ++i) {
+  for (int i = 0; i < tests::case_count(20'000, 100'000); ++i) {
     Bytes frame = encode(maker.message(i % kKinds));
     if (maker.below(3) == 0) frame += encode(maker.message(maker.below(kKinds)));
     for (std::uint64_t left = 1 + maker.below(4); left > 0; --left) {

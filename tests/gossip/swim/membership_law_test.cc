@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "gossip/swim/membership.h"
+#include "tests/support/case_count.h"
 #include "tests/support/gossip/member_world.h"
 
 namespace gossip {
@@ -37,6 +38,9 @@ TEST(MembershipLaw, NobodyIsDeclaredDeadInAnHourOfPauses) {
   EXPECT_TRUE(world.run_until(10s, [&] { return world.all_alive(); }));
 }
 
+// The cost grows with the square of the size, so only a full run has a thousand members.
+const std::size_t kLargeCluster = tests::case_count(200, 1'000);
+
 void restart_nine_in_ten(MemberWorld& world) {
   for (std::size_t node = 0; node < world.size(); ++node) world.kill_process(node);
   for (std::size_t node = 0; node < world.size(); ++node) {
@@ -53,7 +57,7 @@ bool each_tenth_is_dead(const MemberWorld& world) {
 
 // No zombie, nobody forgotten: of a thousand that are started again, one in ten does not come back.
 TEST(MembershipLaw, AfterARestartOfAThousandTheRunningAreAliveAndTheOthersDead) {
-  MemberWorld world(1'000, 3);
+  MemberWorld world(kLargeCluster, 3);
   ASSERT_TRUE(world.run_until(3 * Membership::kPeriod, [&] { return world.all_alive(); }));
   world.run_for(3s);
   EXPECT_EQ(world.deaths(), 0u);
@@ -65,7 +69,7 @@ TEST(MembershipLaw, AfterARestartOfAThousandTheRunningAreAliveAndTheOthersDead) 
 
 // As a thousand peers do link. News of each must be everywhere before the silent are given up.
 TEST(MembershipLaw, NoneOfAThousandWithAFewLinksEachIsTakenForDeadWhenAllStartAgain) {
-  MemberWorld world(1'000, 3, true);
+  MemberWorld world(kLargeCluster, 3, true);
   ASSERT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));
   restart_nine_in_ten(world);
   EXPECT_TRUE(world.run_until(5s, [&] { return world.all_alive(); }));

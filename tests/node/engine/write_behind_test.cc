@@ -231,17 +231,18 @@ TEST(WriteBehind, SmallChangesDoNotOutrunTheHand) {
 // A commit that takes many rows to their places keeps people waiting for them.
 TEST(WriteBehind, WhereThereIsTimeBetweenCommitsNoneOfThemMovesRows) {
   MemoryStore behind;
-  const auto front = open_on(behind, {100'000, 1'000'000});
+  const std::size_t scale = tests::case_count(1, 5);  // The checks take quadratic time.
+  const auto front = open_on(behind, {20'000 * scale, 1'000'000});
   put(*front, "first", "");  // It begins the journal.
   std::size_t moved = 0;
-  for (int i = 0; i < 3'000; ++i) {
+  for (std::size_t i = 0; i < 600 * scale; ++i) {
     const std::size_t before = placed_in(behind).size();
     put(*front, std::to_string(i * 7'919 % 1'000'003), Bytes(100, 'v'));
     ASSERT_EQ(placed_in(behind).size(), before) << i;
     ASSERT_TRUE(front->work_ahead());
     moved = placed_in(behind).size();
   }
-  EXPECT_GT(moved, 1'000U);
+  EXPECT_GT(moved, 200 * scale);
 }
 
 TEST(WriteBehind, ABatchLargerThanAllThatMayWaitIsMovedAtOnce) {

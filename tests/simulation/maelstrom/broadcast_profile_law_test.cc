@@ -13,6 +13,7 @@
 
 #include "tests/simulation/maelstrom/maelstrom_run.h"
 #include "tests/simulation/maelstrom/verdicts.h"
+#include "tests/support/case_count.h"
 
 namespace {
 
@@ -82,11 +83,11 @@ TEST(MaelstromBroadcastProfile, IsMetWithoutAHub) {
   EXPECT_LT(share_of_busiest(result), kShareMax);
 }
 
-// Five nodes a case, so that both cores of a machine have their part.
+// Each case covers five nodes in a full run and one node otherwise.
 class MaelstromBroadcastProfileWithout : public testing::TestWithParam<std::size_t> {};
 
 TEST_P(MaelstromBroadcastProfileWithout, ANodeThatDiesHalfWayIsMetAndLosesNothing) {
-  for (std::size_t node = GetParam(); node < profile().nodes; node += 5) {
+  for (std::size_t node = GetParam(); node < profile().nodes; node += tests::case_count(25, 5)) {
     SCOPED_TRACE("node " + std::to_string(node));
     RunOptions options = profile();
     options.kill = node;
@@ -103,7 +104,7 @@ INSTANTIATE_TEST_SUITE_P(Nodes, MaelstromBroadcastProfileWithout,
                          testing::Range<std::size_t>(0, 5));
 
 TEST(MaelstromBroadcastProfile, LosesNothingUnderPartitions) {
-  for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+  for (std::uint64_t seed = 1; seed <= tests::case_count(1u, 4u); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     RunOptions options = profile();
     options.seed = seed;

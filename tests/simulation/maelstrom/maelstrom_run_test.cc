@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/simulation/maelstrom/verdicts.h"
+#include "tests/support/case_count.h"
 
 namespace {
 
@@ -36,14 +37,15 @@ TEST(MaelstromRun, NodesThatStayPartedFailTheVerdicts) {
   options.heals = false;
   std::size_t lost = 0;
   std::size_t wrong = 0;
-  for (options.seed = 1; options.seed <= 10; ++options.seed) {
+  const std::uint64_t seeds = tests::case_count(3, 10);
+  for (options.seed = 1; options.seed <= seeds; ++options.seed) {
     options.workload = "g-set";
     lost += set_full(run(options).history).lost.size();
     options.workload = "pn-counter";
     wrong += counter_fault(run(options).history) ? 1 : 0;
   }
   EXPECT_GT(lost, 0u);
-  EXPECT_GT(wrong, 5u);
+  EXPECT_GT(wrong, seeds / 2);
 }
 
 TEST(MaelstromRun, AWorkloadThatTheNodesRefuseIsNoSuccess) {

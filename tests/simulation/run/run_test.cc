@@ -6,6 +6,7 @@
 #include "simulation/disk/store_front.h"
 #include "simulation/report/report.h"
 #include "tests/simulation/check/forgetful_store.h"
+#include "tests/support/case_count.h"
 
 namespace {
 
@@ -22,7 +23,7 @@ Plan short_plan(std::uint64_t seed, const std::string& faults, Duration length =
 }
 
 TEST(Run, OfASeedDoesTheSameToTheByte) {
-  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+  for (std::uint64_t seed = 1; seed <= tests::case_count(1u, 3u); ++seed) {
     const Plan plan = short_plan(seed, "default");
     const Report once = run(plan, {});
     const Report twice = run(plan, {});
@@ -33,7 +34,7 @@ TEST(Run, OfASeedDoesTheSameToTheByte) {
 }
 
 TEST(Run, OverLmdbDoesTheSameToTheByteAndFromItsWrittenPlan) {
-  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+  for (std::uint64_t seed = 1; seed <= tests::case_count(1u, 3u); ++seed) {
     Plan plan = short_plan(seed, "default");
     plan.options.store = StoreKind::kLmdb;
     const auto read = parse_plan(to_text(plan));
