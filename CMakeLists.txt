@@ -1,4 +1,4 @@
-# One static library per folder, one program `muster`, and the tests. `./run` drives all of this.
+# Muster's libraries and programs. Use `./run` to configure, build and test them.
 cmake_minimum_required(VERSION 3.25)
 # C as well: Cap'n Proto's package file looks for libatomic with the C compiler.
 project(muster VERSION 0.2.0 LANGUAGES C CXX)
@@ -10,8 +10,8 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
 find_program(MUSTER_CCACHE ccache)
 if(MUSTER_CCACHE)
-  # A miss costs no second run of the preprocessor (DEPEND), and large files are hashed once
-  # (INODECACHE). Without that SLOPPINESS nothing with a precompiled header is kept.
+  # DEPEND avoids a second preprocessor run on a miss, INODECACHE hashes large files only once, and
+  # SLOPPINESS is required to cache files that use a precompiled header.
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_DEPEND=1 CCACHE_INODECACHE=1
                                   CCACHE_SLOPPINESS=pch_defines,time_macros ${MUSTER_CCACHE})
   set(CMAKE_C_COMPILER_LAUNCHER ${CMAKE_CXX_COMPILER_LAUNCHER})
@@ -21,39 +21,11 @@ if(MUSTER_MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 add_compile_options(-Wall -Wextra -Wpedantic -Werror -Wno-missing-field-initializers)
-if(CMAKE_UNITY_BUILD)  # Several sources as one: g++ takes all but the first for headers.
+if(CMAKE_UNITY_BUILD)  # g++ treats the sources included by a unity file as headers.
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endif()
 
-# address: ASan and UBSan together. thread: TSan, whose fence warning is about Asio, not Muster.
-set(MUSTER_SANITIZE "" CACHE STRING "empty, address or thread")
-if(MUSTER_SANITIZE STREQUAL "address")
-  # Beside a sanitizer g++ takes what it is sure of otherwise for uninitialized.
-  add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
-                      -Wno-maybe-uninitialized)
-  add_link_options(-fsanitize=address,undefined)
-elseif(MUSTER_SANITIZE STREQUAL "thread")
-  add_compile_options(-fsanitize=thread -fno-omit-frame-pointer -Wno-tsan)
-  add_link_options(-fsanitize=thread)
-elseif(MUSTER_SANITIZE)
-  message(FATAL_ERROR "MUSTER_SANITIZE is '${MUSTER_SANITIZE}'; it can be empty, address or thread")
-endif()
-
-# Bugs put in on purpose, for muster-sim to find (crdt/base/planted.h). Never in what is installed.
-option(MUSTER_PLANTED "let muster-sim switch planted bugs on" OFF)
-if(MUSTER_PLANTED)
-  add_compile_definitions(MUSTER_PLANTED)
-endif()
-
-# Programs of libFuzzer instead of the tests; clang only.
-option(MUSTER_FUZZ "build tests/fuzz for ./run fuzz" OFF)
-if(MUSTER_FUZZ)
-  # The library's own checks: an empty optional that is read, an index beyond the end.
-  add_compile_definitions(MUSTER_FUZZ _GLIBCXX_ASSERTIONS)
-  add_compile_options(-fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all
-                      -fno-sanitize=vptr -Wno-error)  # Warnings are the other compiler's matter.
-  add_link_options(-fsanitize=address,undefined)
-endif()
+include(tests/cmake/instrumentation.cmake)
 
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
@@ -147,7 +119,7 @@ set_source_files_properties(node/net/asio_impl.cc PROPERTIES SKIP_UNITY_BUILD_IN
 target_compile_definitions(node PUBLIC BOOST_ASIO_SEPARATE_COMPILATION
                                        BOOST_BEAST_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED)
 
-# A sanitizer brings an allocator of its own.
+# Links jemalloc, unless a sanitizer provides the allocator.
 function(use_jemalloc target)
   if(NOT MUSTER_SANITIZE)
     target_link_libraries(${target} PRIVATE -Wl,--no-as-needed PkgConfig::JEMALLOC -Wl,--as-needed)
@@ -158,7 +130,7 @@ add_executable(muster node/main.cc)
 target_link_libraries(muster PRIVATE node)
 use_jemalloc(muster)
 
-# Apart, for tests of gossip: whoever links the simulator gets its stand-ins for libsodium's work.
+# A separate library for the gossip tests: linking the simulator would replace parts of libsodium.
 muster_library(link_tap simulation/cluster/link_tap.cc gossip)
 
 muster_sources(simulation_sources simulation)
@@ -172,23 +144,7 @@ muster_library(simulation "${simulation_sources}" replica lmdb_store link_tap
 add_executable(muster-sim simulation/cli/main.cc)
 target_link_libraries(muster-sim PRIVATE simulation CLI11::CLI11)
 use_jemalloc(muster-sim)
-# A seed means something only together with the commit: asked for in every build, and compiled
-# again only where it changed (simulation/cli/commit.h).
-set(commit_cc ${CMAKE_CURRENT_BINARY_DIR}/commit.cc)
-file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/commit.cmake @ONLY CONTENT [=[
-execute_process(COMMAND git -C "@CMAKE_CURRENT_SOURCE_DIR@" describe --always --dirty --exclude=*
-                OUTPUT_VARIABLE commit OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
-if(NOT commit)
-  set(commit unknown)
-endif()
-file(CONFIGURE OUTPUT "@commit_cc@" CONTENT
-     "#include \"simulation/cli/commit.h\"\n\nconst char* const simulation::kCommit = \"${commit}\";\n")
-]=])
-add_custom_target(commit COMMAND ${CMAKE_COMMAND} -P ${CMAKE_CURRENT_BINARY_DIR}/commit.cmake
-                  BYPRODUCTS ${commit_cc} VERBATIM)
-target_sources(muster-sim PRIVATE ${commit_cc})
-set_source_files_properties(${commit_cc} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-add_dependencies(muster-sim commit)
+include(simulation/cli/commit.cmake)
 
 list(REMOVE_ITEM maelstrom_sources ${CMAKE_CURRENT_SOURCE_DIR}/simulation/maelstrom/main.cc)
 muster_library(maelstrom "${maelstrom_sources}" replica nlohmann_json::nlohmann_json)
@@ -196,86 +152,10 @@ add_executable(muster-maelstrom simulation/maelstrom/main.cc)
 target_link_libraries(muster-maelstrom PRIVATE maelstrom simulation)
 
 if(NOT MUSTER_SANITIZE AND NOT MUSTER_PLANTED AND NOT MUSTER_FUZZ)
-  include(node/deploy/package.cmake)  # What `./run package` makes; tests/ asks for it.
+  include(node/deploy/package.cmake)  # Before tests/, which tests the package if it exists.
 endif()
 
 enable_testing()
 add_subdirectory(tests)
-
-# The headers of libraries, read once instead of by each file: two fifths less CPU. In the debug build
-# alone, so that the others still notice a file that does not include what it uses. CLI11 is left out:
-# its globals would be compiled into every file.
-option(MUSTER_PRECOMPILE "precompile the headers of libraries; clang only" OFF)
-if(MUSTER_PRECOMPILE)
-  file(CONFIGURE OUTPUT precompiled.cc CONTENT "")
-  add_library(precompiled OBJECT ${CMAKE_CURRENT_BINARY_DIR}/precompiled.cc)
-  target_link_libraries(precompiled PRIVATE GTest::gmock rapidcheck rapidcheck_gtest)
-  target_compile_options(precompiled PRIVATE "SHELL:-Xclang -fno-pch-timestamp")  # ccache wants it.
-  target_precompile_headers(precompiled PRIVATE
-    <algorithm> <chrono> <deque> <filesystem> <fstream> <functional> <iostream> <map> <optional>
-    <set> <span> <thread> <variant> <boost/container/flat_set.hpp> <boost/container/small_vector.hpp>
-    <boost/system/result.hpp> <nlohmann/json.hpp> <gmock/gmock.h> <gtest/gtest.h> <rapidcheck/gtest.h>)
-  get_property(targets DIRECTORY PROPERTY BUILDSYSTEM_TARGETS)
-  get_property(test_targets DIRECTORY tests PROPERTY BUILDSYSTEM_TARGETS)
-  list(REMOVE_ITEM targets precompiled)
-  foreach(target ${targets} ${test_targets})
-    get_target_property(type ${target} TYPE)
-    if(type MATCHES "EXECUTABLE|STATIC_LIBRARY")
-      target_precompile_headers(${target} REUSE_FROM precompiled)
-    endif()
-  endforeach()
-endif()
-
-# What `./run lint` builds. Neither is part of `all`.
-set(folders crdt gossip slack node simulation tests)
-
-# headers_alone: every header, twice over and before anything else, in a file of its own.
-list(TRANSFORM folders APPEND /*.h OUTPUT_VARIABLE patterns)
-file(GLOB_RECURSE headers RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS ${patterns})
-foreach(header ${headers})
-  set(file ${CMAKE_CURRENT_BINARY_DIR}/headers_alone/${header}.cc)
-  file(CONFIGURE OUTPUT ${file} CONTENT "#include \"${header}\"\n#include \"${header}\"\n")
-  list(APPEND header_files ${file})
-endforeach()
-add_library(headers_alone OBJECT EXCLUDE_FROM_ALL ${header_files})
-set_target_properties(headers_alone PROPERTIES UNITY_BUILD OFF)
-target_compile_options(headers_alone PRIVATE -O0 -g0)
-target_link_libraries(headers_alone PRIVATE node GTest::gmock rapidcheck rapidcheck_gtest)
-
-# tidy: clang-tidy over the product, each folder as one file, for nearly all the time goes into the
-# headers of libraries; a folder again only when it or .clang-tidy changed. The tests are left out:
-# they hold fewer surprises.
-set(tidy_stamps "")
-file(GLOB_RECURSE sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS
-     crdt/*.cc gossip/*.cc slack/*.cc node/*.cc simulation/*.cc)
-list(TRANSFORM sources REPLACE "/[^/]+$" "" OUTPUT_VARIABLE tidy_folders)
-list(REMOVE_DUPLICATES tidy_folders)
-foreach(folder ${tidy_folders})
-  file(GLOB sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${folder}/*.cc)
-  list(REMOVE_ITEM sources node/net/asio_impl.cc)
-  set(folder_headers ${headers})
-  list(FILTER folder_headers INCLUDE REGEX "^${folder}/")
-  list(TRANSFORM sources REPLACE "(.+)" "#include \"\\1\"  // NOLINT(bugprone-suspicious-include)\n"
-       OUTPUT_VARIABLE includes)
-  string(JOIN "" includes ${includes})
-  set(file ${CMAKE_CURRENT_BINARY_DIR}/tidy/${folder}.cc)
-  file(CONFIGURE OUTPUT ${file} CONTENT "${includes}")
-  list(APPEND tidy_files ${file})
-  list(TRANSFORM sources PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
-  list(TRANSFORM folder_headers PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
-  add_custom_command(
-    OUTPUT ${file}.ok
-    COMMAND clang-tidy --quiet -p ${CMAKE_CURRENT_BINARY_DIR}
-            --extra-arg=-Wno-unknown-warning-option ${file}  # It may be another compiler's.
-    COMMAND ${CMAKE_COMMAND} -E touch ${file}.ok
-    DEPENDS ${file} ${sources} ${folder_headers} ${CMAKE_CURRENT_SOURCE_DIR}/.clang-tidy
-    COMMENT "clang-tidy ${folder}"
-    VERBATIM)
-  list(APPEND tidy_stamps ${file}.ok)
-endforeach()
-# Never built: it tells clang-tidy how the files would be compiled.
-add_library(tidy_files OBJECT EXCLUDE_FROM_ALL ${tidy_files})
-set_target_properties(tidy_files PROPERTIES UNITY_BUILD OFF)
-target_link_libraries(tidy_files PRIVATE node simulation maelstrom)
-add_custom_target(tidy DEPENDS ${tidy_stamps})
-add_dependencies(tidy gossip)  # Schemas must be there before clang-tidy reads their headers.
+include(tests/cmake/precompile.cmake)
+include(tests/cmake/lint.cmake)

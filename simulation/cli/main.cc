@@ -337,11 +337,10 @@ int run(int argc, char** argv) {
 
 }  // namespace
 
-#ifdef __SANITIZE_ADDRESS__
-// What is freed is watched while 16 MB of it wait, not 256: the fresh pages that those took cost
-// half of a run. ASAN_OPTIONS in the environment wins.
+// AddressSanitizer calls this; other builds ignore it. With the default quarantine of 256 MB, page
+// faults take half of the run time. ASAN_OPTIONS in the environment takes precedence.
+// NOLINTNEXTLINE(readability-identifier-naming)
 extern "C" const char* __asan_default_options() { return "quarantine_size_mb=16"; }
-#endif
 
 // For jemalloc: a run gets the pages of the one before, and large ones. MALLOC_CONF in the
 // environment wins.

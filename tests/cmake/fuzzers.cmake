@@ -1,0 +1,13 @@
+# One libFuzzer program per file in tests/fuzz. Each links only what it needs, to keep builds short.
+file(GLOB fuzz_sources CONFIGURE_DEPENDS fuzz/*.cc)
+list(FILTER fuzz_sources EXCLUDE REGEX "_test\\.cc$")
+foreach(source ${fuzz_sources})
+  get_filename_component(name ${source} NAME_WE)
+  add_executable(fuzz_${name} EXCLUDE_FROM_ALL ${source})
+  target_link_libraries(fuzz_${name} PRIVATE replica -fsanitize=fuzzer)
+endforeach()
+target_sources(fuzz_peer PRIVATE support/gossip/hostile_peer.cc)
+target_sources(fuzz_content PRIVATE support/replica_cluster.cc support/store_view.cc)
+foreach(name backup config http)
+  target_link_libraries(fuzz_${name} PRIVATE node)
+endforeach()

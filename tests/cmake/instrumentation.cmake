@@ -1,0 +1,31 @@
+# Options that instrument every target for testing: sanitizers, planted bugs and fuzzing.
+
+# "address" enables ASan and UBSan. "thread" enables TSan.
+set(MUSTER_SANITIZE "" CACHE STRING "empty, address or thread")
+if(MUSTER_SANITIZE STREQUAL "address")
+  # g++ reports false uses of uninitialized values in instrumented code.
+  add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
+                      $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+  add_link_options(-fsanitize=address,undefined)
+elseif(MUSTER_SANITIZE STREQUAL "thread")
+  add_compile_options(-fsanitize=thread -fno-omit-frame-pointer -Wno-tsan)  # Asio uses fences.
+  add_link_options(-fsanitize=thread)
+elseif(MUSTER_SANITIZE)
+  message(FATAL_ERROR "MUSTER_SANITIZE is '${MUSTER_SANITIZE}'; it can be empty, address or thread")
+endif()
+
+# Deliberate bugs that muster-sim must find (crdt/base/planted.h). They are never packaged.
+option(MUSTER_PLANTED "let muster-sim switch planted bugs on" OFF)
+if(MUSTER_PLANTED)
+  add_compile_definitions(MUSTER_PLANTED)
+endif()
+
+# Builds libFuzzer programs instead of the tests. Requires clang.
+option(MUSTER_FUZZ "build tests/fuzz for ./run fuzz" OFF)
+if(MUSTER_FUZZ)
+  # libstdc++ assertions catch reads of empty optionals and out-of-range indexes.
+  add_compile_definitions(MUSTER_FUZZ _GLIBCXX_ASSERTIONS)
+  add_compile_options(-fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all
+                      -fno-sanitize=vptr -Wno-error)  # The other builds enforce warnings.
+  add_link_options(-fsanitize=address,undefined)
+endif()

@@ -1,0 +1,33 @@
+# ctest entries that run muster-sim. `./run soak` runs longer simulations.
+
+# Runs each seed in two processes, which must agree on every step. The number of seeds is chosen
+# when ctest starts, as in tests/support/case_count.h. Further arguments are passed to muster-sim.
+function(muster_simulation name quick_seeds full_seeds)
+  string(CONFIGURE [=[
+set(seeds @quick_seeds@)
+if(DEFINED ENV{MUSTER_TEST_FULL})
+  set(seeds @full_seeds@)
+endif()
+add_test(@name@ "$<TARGET_FILE:muster-sim>" --seeds ${seeds} --twice @ARGN@)
+set_tests_properties(@name@ PROPERTIES LABELS slow TIMEOUT 2400 COST 150 PROCESSORS 2)
+]=] script @ONLY)
+  set(file ${CMAKE_CURRENT_BINARY_DIR}/${name}.cmake)
+  file(GENERATE OUTPUT ${file} CONTENT "${script}")
+  set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${file})
+endfunction()
+
+# Only the full number of seeds reaches every coverage mark.
+muster_simulation(simulation.seeds 20 "500 --every-mark" --minutes 5)
+# Real LMDB files, with frequent disk and power failures.
+muster_simulation(simulation.lmdb_seeds 4 20 --store lmdb --minutes 2 --faults
+                  crash,power-loss,all-down,disk-error,disk-full,lying-disk,rollback,wipe)
+
+# A seed must produce the same steps as in the release build, which has a different compiler and
+# memory layout. Skipped unless the release build exists and is of the same commit.
+if(MUSTER_SANITIZE STREQUAL "address")
+  add_test(NAME simulation.other_build
+           COMMAND muster-sim --seeds 4 --minutes 5 --against
+                   ${CMAKE_SOURCE_DIR}/build/release/muster-sim)
+  set_tests_properties(simulation.other_build PROPERTIES LABELS fast TIMEOUT 600 COST 150
+                       SKIP_REGULAR_EXPRESSION "File does not exist|it is of another commit")
+endif()
