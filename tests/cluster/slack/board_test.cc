@@ -1,0 +1,136 @@
+// Boards of three peer processes, observed through an independent Slack emulator.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "slack/features.h"
+#include "tests/cluster/slack/emulator.h"
+#include "tests/support/deployment.h"
+
+namespace {
+
+using tests::Deployment;
+using tests::poll_until;
+using tests::SlackEmulator;
+
+class EmulatedSlack : public testing::Test {
+ protected:
+  static constexpr const char* kFullToken = "xoxb-full";
+  static constexpr const char* kNoPinsToken = "xoxb-no-pins";
+
+  enum class Pinned { kNo, kYes };
+
+  static SlackEmulator::Tokens tokens() {
+    SlackEmulator::Tokens all = {{kFullToken, slack::bot_scopes()},
+                                 {kNoPinsToken, slack::bot_scopes()}};
+    all[kNoPinsToken].erase("pins:write");
+    return all;
+  }
+
+  void deploy(const std::string& token) {
+    cluster.emplace(Deployment::Options{.api_url = emulator.url(),
+                                        .bot_token = token,
+                                        .team = SlackEmulator::kTeam,
+                                        .drain_ms = 0});
+  }
+
+  void TearDown() override {
+    if (HasFailure() && cluster) ADD_FAILURE() << cluster->logs();
+  }
+
+  // Waits until the channel's only message contains `text`. Fails if that is not the message that
+  // earlier calls saw.
+  testing::AssertionResult board_shows(const std::string& channel, const std::string& text,
+                                       Pinned pinned = Pinned::kYes) {
+    std::vector<SlackEmulator::Message> messages;
+    const bool shown = poll_until([&] {
+      messages = emulator.messages(channel);
+      return messages.size() == 1 && messages[0].pinned == (pinned == Pinned::kYes) &&
+             messages[0].blocks.find(text) != std::string::npos;
+    });
+    if (shown) board_ts_.try_emplace(channel, messages[0].ts);
+    if (shown && board_ts_[channel] == messages[0].ts) return testing::AssertionSuccess();
+    auto failure = testing::AssertionFailure() << "expected board " << board_ts_[channel];
+    for (const auto& message : messages) {
+      failure << "\n" << message.ts << " pinned=" << message.pinned << " " << message.blocks;
+    }
+    return failure;
+  }
+
+  testing::AssertionResult doctor_reports(std::size_t peer,
+                                          const testing::Matcher<std::string>& expected) {
+    std::string report;
+    const bool matched = poll_until([&] {
+      tests::Process doctor({cluster->binary(peer), "doctor", "--config", cluster->config(peer)});
+      const int code = doctor.finish();
+      report = doctor.output();
+      return (code == 0 || code == 1) && expected.Matches(report);
+    });
+    return testing::AssertionResult(matched) << "peer " << peer << ": " << report;
+  }
+
+  bool converges() {
+    return poll_until([&] { return cluster->converged(); });
+  }
+
+  SlackEmulator emulator{tokens()};
+  std::optional<Deployment> cluster;
+
+ private:
+  std::map<std::string, std::string> board_ts_;  // By channel.
+};
+
+TEST_F(EmulatedSlack, ThreePeersPostPinAndUpdateOneBoard) {
+  const std::string channel = emulator.create_channel("outage");
+  deploy(kFullToken);
+  ASSERT_TRUE(cluster->command(0, channel, "add restart the database"));
+  ASSERT_TRUE(board_shows(channel, "restart the database"));
+  ASSERT_TRUE(cluster->command(1, channel, "add notify customers"));
+  ASSERT_TRUE(board_shows(channel, "notify customers"));
+  ASSERT_TRUE(cluster->command(2, channel, "done 1"));
+  ASSERT_TRUE(board_shows(channel, "*1 unfinished task* of 2"));
+}
+
+TEST_F(EmulatedSlack, TheBoardUpdatesAfterAnyPeerIsKilled) {
+  const std::string channel = emulator.create_channel("outage");
+  deploy(kFullToken);
+  ASSERT_TRUE(cluster->command(0, channel, "add first-task"));
+  ASSERT_TRUE(board_shows(channel, "first-task"));
+  for (const std::size_t peer : Deployment::kPeers) {
+    const std::string task = "failover-" + std::to_string(peer);
+    ASSERT_TRUE(converges());
+    cluster->kill(peer);
+    ASSERT_TRUE(cluster->command(peer + 1, channel, "add " + task));
+    ASSERT_TRUE(board_shows(channel, task));
+    cluster->start(peer);
+  }
+  ASSERT_TRUE(converges());
+  ASSERT_TRUE(cluster->command(2, channel, "add last-task"));
+  ASSERT_TRUE(board_shows(channel, "*5 unfinished tasks* of 5"));
+}
+
+TEST_F(EmulatedSlack, AMissingPinScopeDelaysOnlyThePins) {
+  const std::array channels = {emulator.create_channel("one"), emulator.create_channel("two")};
+  deploy(kNoPinsToken);
+  for (const std::string task : {"first-task", "second-task"}) {
+    for (const std::string& channel : channels) {
+      ASSERT_TRUE(cluster->command(0, channel, "add " + task));
+      ASSERT_TRUE(board_shows(channel, task, Pinned::kNo));
+    }
+  }
+  for (const std::size_t peer : Deployment::kPeers) {
+    ASSERT_TRUE(doctor_reports(peer, testing::HasSubstr("pins:write")));
+  }
+
+  for (const std::size_t peer : Deployment::kPeers) {
+    ASSERT_TRUE(cluster->stop(peer));
+    cluster->set_bot_token(peer, kFullToken);
+    cluster->start(peer);
+    ASSERT_TRUE(converges());
+  }
+  for (const std::string& channel : channels) ASSERT_TRUE(board_shows(channel, "second-task"));
+  for (const std::size_t peer : Deployment::kPeers) {
+    ASSERT_TRUE(doctor_reports(peer, testing::Not(testing::ContainsRegex("pins:write|scope"))));
+  }
+}
+
+}  // namespace
