@@ -1,0 +1,31 @@
+// One feature's traffic and checks during a rolling upgrade. To cover another feature, implement
+// UpgradeWorkload and add it to the list in rolling_test.cc. Checks report through GoogleTest.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+
+#include "node/cli/demo/slack.h"
+#include "tests/support/deployment.h"
+
+namespace tests {
+
+class UpgradeWorkload {
+ public:
+  virtual ~UpgradeWorkload() = default;
+
+  // Sends one operation. Called repeatedly on a background thread, also while a peer is down.
+  virtual void step() = 0;
+
+  // Checks that the feature makes progress while the first `upgraded` peers run the current binary.
+  // Runs concurrently with step().
+  virtual void check_stage(std::size_t upgraded) = 0;
+
+  // Checks the result after traffic has stopped and the peers have converged.
+  virtual void check_final() = 0;
+};
+
+std::unique_ptr<UpgradeWorkload> incident_workload(const Deployment& cluster,
+                                                   const node::cli::DemoSlack& slack);
+
+}  // namespace tests
