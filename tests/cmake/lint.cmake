@@ -13,17 +13,52 @@ function(muster_lint_files variable extension)
   set(${variable} ${files} PARENT_SCOPE)
 endfunction()
 
-# headers_alone checks that every header compiles by itself and can be included twice.
+# Sets `variable` to the project headers that `header` includes, directly or indirectly.
+function(muster_included_headers variable header)
+  get_property(found GLOBAL PROPERTY included_by_${header})
+  if(NOT found AND EXISTS ${CMAKE_SOURCE_DIR}/${header})
+    file(STRINGS ${CMAKE_SOURCE_DIR}/${header} found REGEX "^#include \"[^\"]+\"$")
+    list(TRANSFORM found REPLACE "#include \"(.+)\"" "\\1")
+    set_property(GLOBAL PROPERTY included_by_${header} ${found})  # Ends include cycles.
+    foreach(direct ${found})
+      muster_included_headers(indirect ${direct})
+      list(APPEND found ${indirect})
+    endforeach()
+    list(REMOVE_DUPLICATES found)
+    set_property(GLOBAL PROPERTY included_by_${header} ${found})
+  endif()
+  set(${variable} ${found} PARENT_SCOPE)
+endfunction()
+
+# headers_alone checks that every header compiles by itself and can be included twice. To save time,
+# each header uses a precompiled copy of the first common header that it includes anyway, so it sees
+# no extra declarations. `./run lint` reruns CMake to keep this choice current.
+set(common_headers gossip/peer/peer.h crdt/document/document.h crdt/base/result.h)
 muster_lint_files(headers h)
 foreach(header ${headers})
   set(file ${CMAKE_BINARY_DIR}/headers_alone/${header}.cc)
   file(CONFIGURE OUTPUT ${file} CONTENT "#include \"${header}\"\n#include \"${header}\"\n")
-  list(APPEND header_files ${file})
+  muster_included_headers(included ${header})
+  foreach(common ${common_headers} none)
+    if(common IN_LIST included OR common STREQUAL "none")
+      list(APPEND header_files_${common} ${file})
+      break()
+    endif()
+  endforeach()
 endforeach()
-add_library(headers_alone OBJECT EXCLUDE_FROM_ALL ${header_files})
-set_target_properties(headers_alone PROPERTIES UNITY_BUILD OFF OPTIMIZE_DEPENDENCIES ON)
-target_compile_options(headers_alone PRIVATE -O0 -g0)
-target_link_libraries(headers_alone PRIVATE ${lint_libraries})
+
+add_custom_target(headers_alone)
+foreach(common ${common_headers} none)
+  string(MAKE_C_IDENTIFIER headers_alone_${common} target)
+  add_library(${target} OBJECT EXCLUDE_FROM_ALL ${header_files_${common}})
+  set_target_properties(${target} PROPERTIES UNITY_BUILD OFF OPTIMIZE_DEPENDENCIES ON)
+  target_compile_options(${target} PRIVATE -O0 -g0)
+  target_link_libraries(${target} PRIVATE ${lint_libraries})
+  if(NOT common STREQUAL "none")
+    target_precompile_headers(${target} PRIVATE <${common}>)
+  endif()
+  add_dependencies(headers_alone ${target})
+endforeach()
 
 # tidy runs clang-tidy on every source, including the tests. Most of its time goes into library
 # headers, so sources are combined into a few large units. A source belongs to the unit named by the
@@ -31,6 +66,7 @@ target_link_libraries(headers_alone PRIVATE ${lint_libraries})
 set(tidy_unit_patterns
     "tests/bench/[^.]+"  # Each benchmark has its own main().
     "tests/support/power_loss"  # Redefines functions of the C library.
+    "tests/simulation/maelstrom"
     "tests/[^/.]+"
     "simulation/maelstrom"
     "node/cli"
