@@ -437,11 +437,12 @@ TEST(TidyRule, CatchesAFunctionOfMoreThanSeventyLinesWhereverItLies) {
        {"void f() ", "auto f() -> std::vector<int> ", "A::A() : a_{1}, b_(2) ", "A::A() : a_{1} ",
         "int g() const noexcept ", "template <class T>\nvoid f(T t) ", "TEST(A, B) "}) {
     for (const std::string scope : {"", "namespace a::b {\n", "class A : public B {\n public:\n"}) {
-      const std::string start = "#define X(a) { \\\n  {\n" + scope + head + body;
+      const std::string start = ("#define X(a) { \\\n  {\n" + scope).append(head).append(body);
       EXPECT_THAT(too_long({"a.cc", start + "}"}), ElementsAre(HasSubstr("lines in one"))) << start;
     }
-    EXPECT_THAT(too_long({"a.cc", head + "{\n" + std::string(60, '\n') + "}\n" + head + body}),
-                IsEmpty())
+    EXPECT_THAT(
+        too_long({"a.cc", (head + "{\n").append(60, '\n').append("}\n").append(head).append(body)}),
+        IsEmpty())
         << "two short ones: " << head;
   }
   EXPECT_THAT(too_long({"a.cc", "const int kTable[] = " + body + "\n};\n"}), IsEmpty());

@@ -44,28 +44,28 @@ struct Behind : testing::Test {
   void SetUp() override {
     if (!Balancer::missing().empty()) GTEST_SKIP() << "left out: " << Balancer::missing();
     // Nobody waits for a drain to be over: a second signal ends it once HAProxy has seen it.
-    auto made = DemoCluster::create({.folder = folder_.path() / "peers",
+    auto made = DemoCluster::create({.folder = scratch.path() / "peers",
                                      .binary = tests::muster_binary(),
                                      .peers = kPeers,
                                      .drain = 10min,
                                      .relayed = false});
     ASSERT_TRUE(made) << made.error().message;
-    peers_ = std::move(*made);
+    backends = std::move(*made);
     for (int peer = 1; peer <= kPeers; ++peer) start(peer);
     std::vector<std::uint16_t> ports;
-    for (int peer = 1; peer <= kPeers; ++peer) ports.push_back(peers_->slack_port(peer));
-    auto balancer = Balancer::start(ports, kPeers, folder_.path(), channels_);
+    for (int peer = 1; peer <= kPeers; ++peer) ports.push_back(backends->slack_port(peer));
+    auto balancer = Balancer::start(ports, kPeers, scratch.path(), routing);
     ASSERT_TRUE(balancer) << balancer.error().message;
-    balancer_ = std::move(*balancer);
+    proxy = std::move(*balancer);
   }
 
   // On the port that HAProxy knows.
   void start(int peer) {
-    const std::uint16_t port = peers_->slack_port(peer);
-    const auto started = peers_->start(peer);
+    const std::uint16_t port = backends->slack_port(peer);
+    const auto started = backends->start(peer);
     ASSERT_TRUE(started) << started.error().message;
-    if (balancer_) {
-      ASSERT_EQ(peers_->slack_port(peer), port) << "its port was taken meanwhile";
+    if (proxy) {
+      ASSERT_EQ(backends->slack_port(peer), port) << "its port was taken meanwhile";
     }
   }
 
@@ -75,13 +75,13 @@ struct Behind : testing::Test {
         std::chrono::system_clock::now().time_since_epoch());
     call.headers = {{"Content-Type", type},
                     {"X-Slack-Request-Timestamp", std::to_string(now.count())},
-                    {"X-Slack-Signature", slack::sign(peers_->signing_secret(), now, body)}};
+                    {"X-Slack-Signature", slack::sign(backends->signing_secret(), now, body)}};
     return call;
   }
 
   // Which peer the balancer chose for it.
   std::string peer_of(const node::HttpCall& call) const {
-    node::HttpClient client("127.0.0.1", balancer_->port(), 3s);
+    node::HttpClient client("127.0.0.1", proxy->port(), 3s);
     const auto answer = client.call(call);
     return answer ? std::string(answer->header("x-muster-peer")) : answer.error().message;
   }
@@ -91,15 +91,15 @@ struct Behind : testing::Test {
       std::this_thread::sleep_for(time);  // Between two looks, not instead of one.
       return true;
     };
-    const auto settled = peers_->settle(pause, tests::Process::kPatience);
+    const auto settled = backends->settle(pause, tests::Process::kPatience);
     ASSERT_TRUE(settled) << settled.error().message;
     for (int peer = 1; peer <= kPeers; ++peer) {
       std::string list;
       for (int number = 0; number < typed; ++number) {
         if (number % kTasksPerChannel == 0) {
           const tests::Said said{.text = "list all", .channel = channel_of(number)};
-          const auto answer = peers_->send(
-              peer, node::cli::signed_call(tests::slash(said), peers_->signing_secret()));
+          const auto answer = backends->send(
+              peer, node::cli::signed_call(tests::slash(said), backends->signing_secret()));
           ASSERT_TRUE(answer) << answer.error().message;
           list = answer->body;
         }
@@ -108,10 +108,10 @@ struct Behind : testing::Test {
     }
   }
 
-  Balancer::Channels channels_ = Balancer::Channels::kStick;
-  tests::TemporaryFolder folder_;
-  std::unique_ptr<DemoCluster> peers_;
-  std::unique_ptr<Balancer> balancer_;
+  Balancer::Channels routing = Balancer::Channels::kStick;
+  tests::TemporaryFolder scratch;
+  std::unique_ptr<DemoCluster> backends;
+  std::unique_ptr<Balancer> proxy;
 };
 
 // People who go on typing until they are told to stop.
@@ -247,7 +247,7 @@ TEST_F(Behind, AChannelsCommandsButtonsAndEventsMeetOnOnePeer) {
 }
 
 TEST_F(Behind, OnlySlacksPathsAreServed) {
-  node::HttpClient client("127.0.0.1", balancer_->port(), 3s);
+  node::HttpClient client("127.0.0.1", proxy->port(), 3s);
   for (const char* target : {"/readyz", "/healthz", "/metrics", "/status", "/"}) {
     const auto answer = client.call({"GET", target, {}, {}});
     ASSERT_TRUE(answer) << answer.error().message;
@@ -258,20 +258,20 @@ TEST_F(Behind, OnlySlacksPathsAreServed) {
 // A new one is handed out peer by peer: who has the other one refuses what Slack signs. Where a
 // hash chose the peers, tries took turns between two of them.
 TEST_F(Behind, NoRequestFailsWhereMostPeersHaveAnotherSigningSecret) {
-  for (const int peer : {1, 2, 3}) peers_->kill(peer);
-  std::ofstream(folder_.path() / "peers" / "signing-secret") << "another";
+  for (const int peer : {1, 2, 3}) backends->kill(peer);
+  std::ofstream(scratch.path() / "peers" / "signing-secret") << "another";
   for (const int peer : {1, 2, 3}) start(peer);
-  ASSERT_TRUE(balancer_->wait_until_all_up());
-  const long before = balancer_->redispatched();
-  node::HttpClient client("127.0.0.1", balancer_->port(), 3s);
+  ASSERT_TRUE(proxy->wait_until_all_up());
+  const long before = proxy->redispatched();
+  node::HttpClient client("127.0.0.1", proxy->port(), 3s);
   for (int i = 0; i < 20; ++i) {
     const tests::Said said{.text = "list", .channel = "C0ROOM" + std::to_string(i)};
     const auto answer =
-        client.call(node::cli::signed_call(tests::slash(said), peers_->signing_secret()));
+        client.call(node::cli::signed_call(tests::slash(said), backends->signing_secret()));
     ASSERT_TRUE(answer) << answer.error().message;
     EXPECT_EQ(answer->status, 200) << answer->body;
   }
-  EXPECT_GT(balancer_->redispatched(), before);
+  EXPECT_GT(proxy->redispatched(), before);
 }
 
 TEST_F(Behind, NoRequestFailsAndNothingIsLostWhilePeersAreRestartedKilledAndStopped) {
@@ -279,42 +279,42 @@ TEST_F(Behind, NoRequestFailsAndNothingIsLostWhilePeersAreRestartedKilledAndStop
   // Where a channel stays, HAProxy learns from its first answer.
   for (int number = 0; number < kAtFirst; number += kTasksPerChannel) {
     const tests::Said said{.text = "list", .channel = channel_of(number)};
-    peer_of(node::cli::signed_call(tests::slash(said), peers_->signing_secret()));
+    peer_of(node::cli::signed_call(tests::slash(said), backends->signing_secret()));
   }
-  Load load(*balancer_, peers_->signing_secret());
+  Load load(*proxy, backends->signing_secret());
   ASSERT_TRUE(load.go_on_for(kAtFirst));
   const auto [together, all] = load.answered();
   EXPECT_GE(together * 10, all * 9) << "channels do not stay on one peer";
 
-  const long before = balancer_->redispatched();
+  const long before = proxy->redispatched();
   for (int peer = 1; peer <= kPeers; ++peer) {
-    ::kill(peers_->pid_of(peer), SIGTERM);
-    ASSERT_TRUE(balancer_->wait_until(peer, false)) << "a draining peer looks ready";
-    EXPECT_TRUE(peers_->running(peer)) << "it did not wait for HAProxy to look away";
-    EXPECT_TRUE(peers_->stop(peer));  // The second signal.
+    ::kill(backends->pid_of(peer), SIGTERM);
+    ASSERT_TRUE(proxy->wait_until(peer, false)) << "a draining peer looks ready";
+    EXPECT_TRUE(backends->running(peer)) << "it did not wait for HAProxy to look away";
+    EXPECT_TRUE(backends->stop(peer));  // The second signal.
     ASSERT_TRUE(load.go_on_for(20));
     start(peer);
-    ASSERT_TRUE(balancer_->wait_until_all_up());
+    ASSERT_TRUE(proxy->wait_until_all_up());
   }
-  const long rolling = balancer_->redispatched() - before;
+  const long rolling = proxy->redispatched() - before;
 
-  peers_->kill(2);
+  backends->kill(2);
   ASSERT_TRUE(load.go_on_for(100));
   start(2);
-  ASSERT_TRUE(balancer_->wait_until_all_up());
+  ASSERT_TRUE(proxy->wait_until_all_up());
 
-  ::kill(peers_->pid_of(3), SIGSTOP);
+  ::kill(backends->pid_of(3), SIGSTOP);
   ASSERT_TRUE(load.go_on_for(100));
-  ASSERT_TRUE(balancer_->wait_until(3, false));
-  ::kill(peers_->pid_of(3), SIGCONT);
-  ASSERT_TRUE(balancer_->wait_until_all_up());
+  ASSERT_TRUE(proxy->wait_until(3, false));
+  ::kill(backends->pid_of(3), SIGCONT);
+  ASSERT_TRUE(proxy->wait_until_all_up());
   ASSERT_TRUE(load.go_on_for(50));
   load.finish();
 
   std::printf(
       "%d commands; %d of %d at their channel's peer; %ld given to another peer in the "
       "rolling restart, %ld in all; %d repeated by their author\n",
-      load.typed(), together, all, rolling, balancer_->redispatched() - before, load.repeated());
+      load.typed(), together, all, rolling, proxy->redispatched() - before, load.repeated());
   EXPECT_THAT(load.failed(), IsEmpty());
   EXPECT_LE(load.repeated() * 100, load.typed()) << "HAProxy should have tried another peer";
   expect_each_task_once_everywhere(load.typed());
@@ -322,11 +322,11 @@ TEST_F(Behind, NoRequestFailsAndNothingIsLostWhilePeersAreRestartedKilledAndStop
 
 // That a channel stays on one peer is a hint: nothing builds on it.
 struct BehindWithoutHint : Behind {
-  BehindWithoutHint() { channels_ = Balancer::Channels::kScatter; }
+  BehindWithoutHint() { routing = Balancer::Channels::kScatter; }
 };
 
 TEST_F(BehindWithoutHint, NothingIsLostOrDoubledWhereAChannelsRequestsGoToAllPeers) {
-  Load load(*balancer_, peers_->signing_secret());
+  Load load(*proxy, backends->signing_secret());
   ASSERT_TRUE(load.go_on_for(200));
   load.finish();
   const auto [together, all] = load.answered();

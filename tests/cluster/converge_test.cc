@@ -136,52 +136,52 @@ constexpr std::array kRetries = {
 class RetryTest : public testing::TestWithParam<Retry> {
  protected:
   void SetUp() override {
-    ASSERT_EQ(cluster_.problem(), "");
+    ASSERT_EQ(nodes.problem(), "");
     say(1, "lee", "add target @lee !yellow", 150);
     if (std::string_view(GetParam().name) == "Drop") say(1, "lee", "1 @ann", 149);
     if (std::string_view(GetParam().name) == "Reopen") say(1, "lee", "1 !canceled", 149);
     say(1, "lee", "add another", 148);  // So that a list ends every line alike.
-    ASSERT_EQ(cluster_.settle(), "");
+    ASSERT_EQ(nodes.settle(), "");
   }
 
   std::string say(int peer, const char* user, const std::string& text, int seconds_ago,
                   const std::string& trigger = {}) {
     const Said said{.user = user, .text = text, .trigger = trigger};
-    return cluster_.send(peer, cluster_.sign(tests::slash(said), seconds(seconds_ago)));
+    return nodes.send(peer, nodes.sign(tests::slash(said), seconds(seconds_ago)));
   }
 
   // The retrying peer is cut off before it learns of the request: it cannot know better.
   void retry_across_a_cut(int seconds_ago) {
-    cluster_.isolate(3);
-    ASSERT_EQ(cluster_.settle(), "");
+    nodes.isolate(3);
+    ASSERT_EQ(nodes.settle(), "");
     say(1, "ann", GetParam().first, 120, "1.2.retried");
-    ASSERT_EQ(cluster_.settle(), "");
+    ASSERT_EQ(nodes.settle(), "");
     say(2, "bob", GetParam().change, 90);
-    ASSERT_EQ(cluster_.settle(), "");
-    ASSERT_THAT(cluster_.list(1), HasSubstr(GetParam().stands));
+    ASSERT_EQ(nodes.settle(), "");
+    ASSERT_THAT(nodes.list(1), HasSubstr(GetParam().stands));
     say(3, "ann", GetParam().first, seconds_ago, "1.2.retried");
-    cluster_.rejoin(3);
-    ASSERT_EQ(cluster_.settle(), "");
-    EXPECT_THAT(common_list(cluster_), HasSubstr(GetParam().stands));
+    nodes.rejoin(3);
+    ASSERT_EQ(nodes.settle(), "");
+    EXPECT_THAT(common_list(nodes), HasSubstr(GetParam().stands));
   }
 
-  Cluster cluster_;
+  Cluster nodes;
 };
 
 TEST_P(RetryTest, OnAnotherPeerAMinuteLaterChangesNothing) {
   const std::string answer = say(1, "ann", GetParam().first, 120, "1.2.retried");
   ASSERT_THAT(answer, HasSubstr("#1 "));
-  ASSERT_EQ(cluster_.settle(), "");
+  ASSERT_EQ(nodes.settle(), "");
   say(2, "bob", GetParam().change, 90);
-  ASSERT_EQ(cluster_.settle(), "");
-  const std::string before = common_list(cluster_);
+  ASSERT_EQ(nodes.settle(), "");
+  const std::string before = common_list(nodes);
   EXPECT_THAT(before, HasSubstr(GetParam().stands));
-  const std::string hash = cluster_.hash_of(1);
+  const std::string hash = nodes.hash_of(1);
   EXPECT_EQ(say(3, "ann", GetParam().first, 60, "1.2.retried"), answer)
       << "a retry is answered as the request was";
-  ASSERT_EQ(cluster_.settle(), "");
-  EXPECT_EQ(common_list(cluster_), before);
-  EXPECT_EQ(cluster_.hash_of(1), hash);
+  ASSERT_EQ(nodes.settle(), "");
+  EXPECT_EQ(common_list(nodes), before);
+  EXPECT_EQ(nodes.hash_of(1), hash);
 }
 
 // A load balancer sends the same bytes again.

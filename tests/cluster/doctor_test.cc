@@ -64,9 +64,9 @@ class Doctor : public testing::Test {
   Peer make(const std::string& name, const std::string& cluster = "demo") {
     Peer peer;
     peer.name = name;
-    peer.dir = folder_.path() / name;
+    peer.dir = folder.path() / name;
     fs::create_directories(peer.dir);
-    const gossip::PrivateKey identity = gossip::draw_private_key(rng_);
+    const gossip::PrivateKey identity = gossip::draw_private_key(rng);
     peer.key = gossip::public_key_of(identity);
     write(peer.dir / "identity.key", gossip::exposed_hex(identity) + "\n");
     write(peer.dir / "signing-secret", std::string(kSecret) + "\n");
@@ -114,9 +114,9 @@ class Doctor : public testing::Test {
     return start({tests::muster_binary(), "serve", "--config", peer.config()});
   }
   Process& start(const std::vector<std::string>& command) {
-    running_.push_back(std::make_unique<Process>(command));
-    EXPECT_TRUE(running_.back()->read_until("listening slack=")) << running_.back()->output();
-    return *running_.back();
+    running.push_back(std::make_unique<Process>(command));
+    EXPECT_TRUE(running.back()->read_until("listening slack=")) << running.back()->output();
+    return *running.back();
   }
 
   static node::HttpAnswer say(const Peer& peer, const std::string& secret,
@@ -146,9 +146,9 @@ class Doctor : public testing::Test {
     return diagnosis;
   }
 
-  tests::TemporaryFolder folder_;
-  crdt::Rng rng_{node::seed_from_system()};
-  std::vector<std::unique_ptr<Process>> running_;
+  tests::TemporaryFolder folder;
+  crdt::Rng rng{node::seed_from_system()};
+  std::vector<std::unique_ptr<Process>> running;
 };
 
 TEST_F(Doctor, OfALinkedPairFindsNothing) {

@@ -64,9 +64,9 @@ class Rights : public testing::Test {
  protected:
   void SetUp() override {
     if (::geteuid() != 0) GTEST_SKIP() << "only root has rights to give up";
-    fs::permissions(folder_.path(), fs::perms(0755));
-    fs::create_directory(service_);
-    give(service_);
+    fs::permissions(scratch.path(), fs::perms(0755));
+    fs::create_directory(service);
+    give(service);
   }
 
   static void give(const std::string& path) {
@@ -75,16 +75,16 @@ class Rights : public testing::Test {
 
   // A store of the service, as it has one once it ran.
   std::string make_store() const {
-    const std::string dir = service_ + "/store";
+    const std::string dir = service + "/store";
     fs::remove_all(dir);
     { const tests::DiskStore store(dir); }
-    for (const auto& entry : fs::recursive_directory_iterator(service_)) give(entry.path());
+    for (const auto& entry : fs::recursive_directory_iterator(service)) give(entry.path());
     return dir;
   }
 
   // A file of root's that the service would like to have.
   std::string precious() const {
-    const std::string path = folder_.path() / "precious";
+    const std::string path = scratch.path() / "precious";
     EXPECT_TRUE(node::write_new_file(path, "of root alone\n"));
     return path;
   }
@@ -95,16 +95,16 @@ class Rights : public testing::Test {
     give(from);
   }
 
-  tests::TemporaryFolder folder_;
-  const std::string service_ = folder_.path() / "service";
+  tests::TemporaryFolder scratch;
+  const std::string service = scratch.path() / "service";
 };
 
 TEST_F(Rights, WhatRootMakesInTheFolderOfAServiceBelongsToTheService) {
-  const std::string operators = folder_.path() / "operator/";
-  tests::run_muster({"init", "--name", "a", "--cluster", "c", "--dir", service_ + "/not/yet/there/",
+  const std::string operators = scratch.path() / "operator/";
+  tests::run_muster({"init", "--name", "a", "--cluster", "c", "--dir", service + "/not/yet/there/",
                      "--operator-dir", operators});
   std::size_t files = 0;
-  for (const auto& entry : fs::recursive_directory_iterator(service_)) {
+  for (const auto& entry : fs::recursive_directory_iterator(service)) {
     const struct stat info = info_of(entry.path());
     EXPECT_EQ(info.st_uid, kService) << entry.path();
     EXPECT_EQ(info.st_gid, kGroup) << entry.path();
@@ -121,14 +121,15 @@ TEST_F(Rights, WhatRootMakesInTheFolderOfAServiceBelongsToTheService) {
 
 TEST_F(Rights, NoLinkOfAServiceLeadsRootToWriteElsewhere) {
   const std::string victim = precious();
-  const std::string lines = folder_.path() / "lines";
+  const std::string lines = scratch.path() / "lines";
   tests::run_muster({"export", "--data", make_store(), "--to", lines});
   for (const bool hard : {false, true}) {
     const auto plant = [&](const std::string& name) {
       std::string store = make_store();
-      fs::remove(store + "/" + name);
-      if (hard) fs::create_hard_link(victim, store + "/" + name);
-      if (!hard) link(victim, store + "/" + name);
+      const std::string path = fs::path(store) / name;
+      fs::remove(path);
+      if (hard) fs::create_hard_link(victim, path);
+      if (!hard) link(victim, path);
       return store;
     };
     tests::run_muster({"export", "--data", plant("lock.mdb")}, 1);
@@ -143,7 +144,7 @@ TEST_F(Rights, WhoeverTookThoseOfAServiceNeverGetsRootsBack) {
   const int ended = in_child([&] {
     ::setenv("BOT_TOKEN", "of root alone", 1);
     ::setenv("LC_ALL", "C.UTF-8", 1);
-    node::become_owner_of(service_ + "/store");
+    node::become_owner_of(service + "/store");
     std::array<uid_t, 3> users{};
     std::array<gid_t, 3> groups{};
     gid_t other = 0;
@@ -167,7 +168,7 @@ TEST_F(Rights, WhoeverTookThoseOfAServiceTypesNothingIntoRootsTerminal) {
     const int shell = ::open(::ptsname(terminal), O_RDWR);
     const auto type = [&] { return ::ioctl(shell, TIOCSTI, "x") == 0; };
     if (!type()) ::_exit(kNowhere);  // This kernel lets nobody.
-    node::become_owner_of(service_);
+    node::become_owner_of(service);
     return !type() && errno == EPERM && ::isatty(shell) == 1;
   });
   if (WEXITSTATUS(ended) == kNowhere) GTEST_SKIP() << "this kernel lets nobody type for others";
@@ -177,10 +178,10 @@ TEST_F(Rights, WhoeverTookThoseOfAServiceTypesNothingIntoRootsTerminal) {
 TEST_F(Rights, AFolderOfTheGroupRootLeavesNobodyInThatGroup) {
   const passwd* account = ::getpwnam("daemon");
   ASSERT_NE(account, nullptr);
-  ASSERT_EQ(::chown(service_.c_str(), account->pw_uid, 0), 0);
+  ASSERT_EQ(::chown(service.c_str(), account->pw_uid, 0), 0);
   const gid_t group = account->pw_gid;
   EXPECT_EQ(in_child([&] {
-              node::become_owner_of(service_);
+              node::become_owner_of(service);
               return ::getegid() == group && ::setegid(0) != 0;
             }),
             0);
@@ -188,8 +189,8 @@ TEST_F(Rights, AFolderOfTheGroupRootLeavesNobodyInThatGroup) {
 
 TEST_F(Rights, AFileThatTheLineNamesIsMadeWithTheRightsOfWhoeverOwnsItsFolder) {
   const std::string store = make_store();
-  const std::string own = folder_.path() / "own";
-  const std::string alices = folder_.path() / "alice";
+  const std::string own = scratch.path() / "own";
+  const std::string alices = scratch.path() / "alice";
   fs::create_directory(own);
   fs::permissions(own, fs::perms(0700));
   fs::create_directory(alices);
@@ -203,7 +204,7 @@ TEST_F(Rights, AFileThatTheLineNamesIsMadeWithTheRightsOfWhoeverOwnsItsFolder) {
                   HasSubstr("is there already"));
     }
   }
-  const std::string restored = service_ + "/restored";
+  const std::string restored = service + "/restored";
   tests::run_muster({"restore", own + "/backup", "--data", restored});
   EXPECT_EQ(info_of(restored + "/data.mdb").st_uid, kService);
   tests::run_muster({"import", own + "/export", "--data", restored});
@@ -212,13 +213,13 @@ TEST_F(Rights, AFileThatTheLineNamesIsMadeWithTheRightsOfWhoeverOwnsItsFolder) {
 // The folders are closed to each other's owner, and the disk is small.
 TEST_F(Rights, ABackupLeavesThePeerItsRoomWhoeverOwnsTheFolderItGoesTo) {
   const int ended = in_child([&] {
-    const std::string disk = folder_.path();
+    const std::string disk = scratch.path();
     if (::unshare(CLONE_NEWNS) != 0 ||
         ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 ||
         ::mount("none", disk.c_str(), "tmpfs", 0, "size=64m,mode=755") != 0) {
       ::_exit(kNowhere);
     }
-    fs::create_directory(service_);
+    fs::create_directory(service);
     const std::string store = make_store();
     fs::create_directory(disk + "/own");
     fs::permissions(disk + "/own", fs::perms(0700));
@@ -232,17 +233,17 @@ TEST_F(Rights, ABackupLeavesThePeerItsRoomWhoeverOwnsTheFolderItGoesTo) {
 }
 
 TEST_F(Rights, AFileThatIsNeverFinishedGoesAlthoughItsWriterHasNoRightsLeft) {
-  const std::string path = folder_.path() / "file";
+  const std::string path = scratch.path() / "file";
   const auto write = [&](const std::function<bool(node::NewFile&)>& end) {
     return in_child([&] {
       node::NewFile file;
       if (!file.open(path)) return false;
-      node::become_owner_of(service_);
+      node::become_owner_of(service);
       return file.write("half") && end(file);
     });
   };
   EXPECT_EQ(write([](node::NewFile&) { return true; }), 0);
-  EXPECT_TRUE(fs::is_empty(service_) && !fs::exists(path) && !fs::exists(path + ".unfinished"));
+  EXPECT_TRUE(fs::is_empty(service) && !fs::exists(path) && !fs::exists(path + ".unfinished"));
   EXPECT_TRUE(WIFSIGNALED(write([](node::NewFile&) { return ::raise(SIGINT) != 0; })));
   EXPECT_FALSE(fs::exists(path) || fs::exists(path + ".unfinished"));
   EXPECT_EQ(write([](node::NewFile& file) { return file.finish().has_value(); }), 0);
@@ -251,7 +252,7 @@ TEST_F(Rights, AFileThatIsNeverFinishedGoesAlthoughItsWriterHasNoRightsLeft) {
 }
 
 TEST_F(Rights, RootDoesNotLookIntoAFolderOfItsOwnThatAServiceWritesTo) {
-  const std::string shared = folder_.path() / "shared";
+  const std::string shared = scratch.path() / "shared";
   fs::create_directories(shared + "/store");
   ASSERT_EQ(::chown(shared.c_str(), 0, kGroup), 0);
   fs::permissions(shared, fs::perms(0770));
@@ -272,7 +273,7 @@ TEST_F(Rights, RootDoesNotFollowAConfigurationOfItsOwnThatAServiceWritesTo) {
 
 // Backups of all services are gathered there, by a group that root trusts.
 TEST_F(Rights, RootMakesABackupInAFolderOfItsOwnThatAGroupWritesTo) {
-  const std::string gathered = folder_.path() / "gathered";
+  const std::string gathered = scratch.path() / "gathered";
   fs::create_directory(gathered);
   ASSERT_EQ(::chown(gathered.c_str(), 0, kGroup), 0);
   fs::permissions(gathered, fs::perms(0770));
@@ -291,23 +292,22 @@ TEST_F(Rights, NoLinkOfAServiceHasRootSendItsSecretsThere) {
 
 // The service may exchange it for a link while root looks.
 TEST_F(Rights, AFolderOfRootsInThatOfAServiceIsTheServices) {
-  fs::create_directory(service_ + "/lost+found");
-  EXPECT_THAT(
-      tests::run_muster(
-          {"init", "--name", "a", "--cluster", "c", "--dir", service_ + "/lost+found/a"}, 2),
-      HasSubstr("Permission denied"));
+  fs::create_directory(service + "/lost+found");
+  EXPECT_THAT(tests::run_muster(
+                  {"init", "--name", "a", "--cluster", "c", "--dir", service + "/lost+found/a"}, 2),
+              HasSubstr("Permission denied"));
 }
 
 TEST_F(Rights, ALinkOfRootsIsFollowedToItsOwner) {
-  fs::create_symlink(service_, folder_.path() / "link");
+  fs::create_symlink(service, scratch.path() / "link");
   tests::run_muster(
-      {"init", "--name", "a", "--cluster", "c", "--dir", (folder_.path() / "link/a").string()});
-  EXPECT_EQ(info_of(service_ + "/a/config.json").st_uid, kService);
+      {"init", "--name", "a", "--cluster", "c", "--dir", (scratch.path() / "link/a").string()});
+  EXPECT_EQ(info_of(service + "/a/config.json").st_uid, kService);
 }
 
 // Root could read it, so whoever looks as root would find nothing wrong.
 TEST_F(Rights, TheDoctorFindsASecretThatTheServiceCannotRead) {
-  const std::string dir = service_ + "/a";
+  const std::string dir = service + "/a";
   tests::run_muster({"init", "--name", "a", "--cluster", "c", "--dir", dir});
   ASSERT_TRUE(node::write_new_file(dir + "/signing-secret", "secret\n"));
   EXPECT_THAT(tests::run_muster({"doctor", "--config", dir + "/config.json"}, 1),
@@ -315,20 +315,20 @@ TEST_F(Rights, TheDoctorFindsASecretThatTheServiceCannotRead) {
 }
 
 TEST_F(Rights, NorDoesAConfigurationOfTheServiceThatNamesAnotherFolder) {
-  tests::run_muster({"init", "--name", "a", "--cluster", "c", "--dir", service_ + "/a"});
-  const fs::path other = folder_.path() / "other";
+  tests::run_muster({"init", "--name", "a", "--cluster", "c", "--dir", service + "/a"});
+  const fs::path other = scratch.path() / "other";
   fs::create_directory(other);
   fs::permissions(other, fs::perms(0700));
   ASSERT_TRUE(node::write_new_file(other / "operator.token", "of another peer\n"));
   ASSERT_TRUE(node::write_new_file(other / "admin.address", "127.0.0.1:1\n"));
-  link(other, service_ + "/a/store");
-  EXPECT_THAT(tests::run_muster({"status", "--config", service_ + "/a/config.json"}, 2),
+  link(other, service + "/a/store");
+  EXPECT_THAT(tests::run_muster({"status", "--config", service + "/a/config.json"}, 2),
               HasSubstr("Permission denied"));
 }
 
 TEST_F(Rights, RootDoesNotServeTheFolderOfAnotherButSaysWhoDoes) {
-  const std::string config = service_ + "/a/config.json";
-  tests::run_muster({"init", "--name", "a", "--cluster", "c", "--dir", service_ + "/a"});
+  const std::string config = service + "/a/config.json";
+  tests::run_muster({"init", "--name", "a", "--cluster", "c", "--dir", service + "/a"});
   EXPECT_THAT(tests::run_muster({"serve", "--config", config}, 2),
               HasSubstr("sudo -u '#4321' muster serve --config " + config + "\n"));
 }

@@ -80,7 +80,7 @@ crdt::Result<gossip::JoinAnswer> ask_all(const gossip::Token& token,
                      "can be reached, or ask for a new one");
 }
 
-crdt::Result<gossip::Token> read_token(const std::string& text) {
+crdt::Result<gossip::Token> read_join_token(const std::string& text) {
   if (text != "-") return gossip::token_from_text(text);
   std::string line;
   std::getline(std::cin, line);
@@ -137,7 +137,7 @@ crdt::Result<void> join(const gossip::Token& token, NodeFiles& files, JoinFolder
 }
 
 int run(const JoinOptions& options) {
-  const auto token = read_token(options.token);
+  const auto token = read_join_token(options.token);
   if (!token) return failed(token.error(), kUnusable);
   auto files = files_of(options, *token);
   if (!files) return failed(files.error(), kUnusable);

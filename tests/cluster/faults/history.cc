@@ -148,10 +148,10 @@ std::string History::text(std::string_view about) const {
       const Attempt& attempt = command.attempts[i];
       const std::string where = "peer " + std::to_string(attempt.peer);
       const std::string asked = " (" + command.room + ", try " + std::to_string(i + 1) + ")";
-      lines.emplace_back(attempt.sent, where + " <- /ir " + command.text + asked);
+      lines.emplace_back(attempt.sent, (where + " <- /ir ").append(command.text).append(asked));
       const char* verdict = attempt.acknowledged ? " -> " : " -> NOT ACKNOWLEDGED: ";
       lines.emplace_back(attempt.heard.value_or(attempt.sent),
-                         where + verdict + flat(attempt.answer) + asked);
+                         (where + verdict).append(flat(attempt.answer)).append(asked));
     }
   }
   std::stable_sort(lines.begin(), lines.end(),

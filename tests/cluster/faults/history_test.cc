@@ -25,8 +25,8 @@ class HistoryCheck : public testing::Test {
     TypedCommand command{.kind = kind, .room = kRoom, .job = "job-1", .mark = mark};
     command.attempts = {Attempt{.peer = peer, .sent = milliseconds(at_ms), .acknowledged = acked}};
     if (acked) command.attempts[0].heard = milliseconds(at_ms + 1);
-    commands_.push_back(command);
-    return commands_.back();
+    commands.push_back(command);
+    return commands.back();
   }
 
   void add(int peer, int at_ms) { typed(Kind::kAdd, "job-1", peer, at_ms); }
@@ -42,13 +42,13 @@ class HistoryCheck : public testing::Test {
 
   [[nodiscard]] std::vector<std::string> at_the_end(const std::string& one,
                                                     const std::string& two) const {
-    return tests::broken_promises(commands_, FinalLists{{1, {{kRoom, one}}}, {2, {{kRoom, two}}}});
+    return tests::broken_promises(commands, FinalLists{{1, {{kRoom, one}}}, {2, {{kRoom, two}}}});
   }
   [[nodiscard]] std::vector<std::string> at_the_end(const std::string& both) const {
     return at_the_end(both, both);
   }
 
-  std::vector<TypedCommand> commands_;
+  std::vector<TypedCommand> commands;
 };
 
 TEST_F(HistoryCheck, FindsNothingWhereEverythingIsThere) {

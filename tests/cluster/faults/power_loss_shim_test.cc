@@ -57,7 +57,7 @@ class PowerLossShim : public testing::Test {
     if (child == 0) {
       ::setenv("MUSTER_POWER_LOSS", kind, 1);
       const Calls calls(::dlopen(tests::power_loss_shim().c_str(), RTLD_NOW | RTLD_LOCAL));
-      life(calls, calls.open(path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
+      life(calls, calls.open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
       ::kill(::getpid(), SIGKILL);
     }
     int status = 0;
@@ -67,12 +67,12 @@ class PowerLossShim : public testing::Test {
 
   // What lies on the disk.
   [[nodiscard]] std::string left() const {
-    std::ifstream file(path_, std::ios::binary);
+    std::ifstream file(path, std::ios::binary);
     return {std::istreambuf_iterator<char>(file), {}};
   }
 
-  tests::TemporaryFolder folder_;
-  std::string path_ = (folder_.path() / "data.mdb").string();
+  tests::TemporaryFolder folder;
+  std::string path = (folder.path() / "data.mdb").string();
 };
 
 void expect(bool as_expected) {
@@ -99,7 +99,7 @@ TEST_F(PowerLossShim, KeepsWhatWasSyncedAndLosesWhatWasNot) {
 
 TEST_F(PowerLossShim, WritesOfADurableDescriptorHoldAtOnceAndBringNothingElse) {
   live("cut:0", [this](const Calls& calls, int file) {
-    const int durable = calls.open(path_.c_str(), O_WRONLY | O_DSYNC | O_CLOEXEC);
+    const int durable = calls.open(path.c_str(), O_WRONLY | O_DSYNC | O_CLOEXEC);
     calls.pwrite(file, "....", 4, 4);
     calls.pwrite(durable, "meta", 4, 0);
   });
@@ -114,7 +114,7 @@ TEST_F(PowerLossShim, TheProcessReadsAndMapsWhatItWroteAlsoAfterOpeningAnew) {
     expect(std::string_view(map + 8192, 4) == "seen");
     calls.close(file);
     char bytes[4] = {};
-    const int again = calls.open(path_.c_str(), O_RDONLY | O_CLOEXEC);
+    const int again = calls.open(path.c_str(), O_RDONLY | O_CLOEXEC);
     expect(::pread(again, bytes, 4, 8192) == 4 && std::string_view(bytes, 4) == "seen");
   });
   EXPECT_EQ(left(), "");
@@ -159,14 +159,14 @@ TEST_F(PowerLossShim, ADiskThatLiesKeepsNothingOrKeepsItLater) {
 }
 
 TEST_F(PowerLossShim, LeavesOtherFilesAndReusedDescriptorsAlone) {
-  const std::string other = (folder_.path() / "log").string();
+  const std::string other = (folder.path() / "log").string();
   live("cut:0", [&](const Calls& calls, int file) {
     calls.close(file);
     const int reused = calls.open(other.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
     expect(reused == file);
     calls.write(reused, "line", 4);
   });
-  path_ = other;
+  path = other;
   EXPECT_EQ(left(), "line");
 }
 

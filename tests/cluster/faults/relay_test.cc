@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <chrono>
 #include <string>
 #include <string_view>
@@ -73,7 +74,7 @@ int listen_on_loopback(std::uint16_t& port) {
   const int descriptor = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
   sockaddr_in address = loopback(0);
   socklen_t size = sizeof address;
-  ::bind(descriptor, reinterpret_cast<sockaddr*>(&address), size);
+  EXPECT_EQ(::bind(descriptor, reinterpret_cast<sockaddr*>(&address), size), 0);
   ::listen(descriptor, 8);
   ::getsockname(descriptor, reinterpret_cast<sockaddr*>(&address), &size);
   port = ntohs(address.sin_port);
@@ -83,32 +84,34 @@ int listen_on_loopback(std::uint16_t& port) {
 int dial(std::uint16_t port) {
   const int descriptor = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
   const sockaddr_in address = loopback(port);
-  ::connect(descriptor, reinterpret_cast<const sockaddr*>(&address), sizeof address);
+  const int result =
+      ::connect(descriptor, reinterpret_cast<const sockaddr*>(&address), sizeof address);
+  EXPECT_TRUE(result == 0 || errno == ECONNRESET);  // The relay may reset it immediately.
   return descriptor;
 }
 
 class RelayTest : public testing::Test {
  protected:
   void SetUp() override {
-    const auto lane = relay_.open(target_port_);
+    const auto lane = relay.open(target_port);
     ASSERT_TRUE(lane) << lane.error().message;
-    lane_ = *lane;
+    open_lane = *lane;
   }
 
   [[nodiscard]] int accepted() const {
-    return ::accept4(listener_.descriptor(), nullptr, nullptr, SOCK_CLOEXEC);
+    return ::accept4(listener.descriptor(), nullptr, nullptr, SOCK_CLOEXEC);
   }
 
   static constexpr milliseconds kNothing{60};  // Looks for what must not come: late is no failure.
 
-  std::uint16_t target_port_ = 0;
-  Socket listener_{listen_on_loopback(target_port_)};
-  tests::Relay relay_{tests::seed_of(7)};
-  std::uint16_t lane_ = 0;
+  std::uint16_t target_port = 0;
+  Socket listener{listen_on_loopback(target_port)};
+  tests::Relay relay{tests::seed_of(7)};
+  std::uint16_t open_lane = 0;
 };
 
 TEST_F(RelayTest, CarriesBothWaysAndPassesAnOrderlyEndOn) {
-  const Socket near(dial(lane_));
+  const Socket near(dial(open_lane));
   const Socket far(accepted());
   near.say("there");
   EXPECT_EQ(far.hear(5), "there");
@@ -120,21 +123,21 @@ TEST_F(RelayTest, CarriesBothWaysAndPassesAnOrderlyEndOn) {
 }
 
 TEST_F(RelayTest, ASilentDirectionKeepsWhatIsSaidAndTheOtherGoesOn) {
-  const Socket near(dial(lane_));
+  const Socket near(dial(open_lane));
   const Socket far(accepted());
-  relay_.set(lane_, LaneState{.forth = Passage{.held = true}});
+  relay.set(open_lane, LaneState{.forth = Passage{.held = true}});
   near.say("held");
   far.say("passes");
   EXPECT_EQ(near.hear(6), "passes");
   EXPECT_FALSE(far.something_within(kNothing));
-  relay_.set(lane_, {});
+  relay.set(open_lane, {});
   EXPECT_EQ(far.hear(4), "held");
 }
 
 TEST_F(RelayTest, ASlowDirectionDelaysAndKeepsTheOrder) {
   constexpr milliseconds kDelay{30};
-  relay_.set(lane_, LaneState{.forth = Passage{.delay = kDelay, .jitter = kDelay}});
-  const Socket near(dial(lane_));
+  relay.set(open_lane, LaneState{.forth = Passage{.delay = kDelay, .jitter = kDelay}});
+  const Socket near(dial(open_lane));
   const Socket far(accepted());
   const auto start = std::chrono::steady_clock::now();
   std::string said;
@@ -147,36 +150,36 @@ TEST_F(RelayTest, ASlowDirectionDelaysAndKeepsTheOrder) {
 }
 
 TEST_F(RelayTest, ACutResetsWhatIsThereAndWhatComes) {
-  const Socket near(dial(lane_));
+  const Socket near(dial(open_lane));
   const Socket far(accepted());
   near.say("x");
   ASSERT_EQ(far.hear(1), "x");
-  relay_.set(lane_, LaneState{.cut = true});
+  relay.set(open_lane, LaneState{.cut = true});
   EXPECT_EQ(near.hear(1), "reset");
   EXPECT_EQ(far.hear(1), "reset");
-  const Socket again(dial(lane_));
+  const Socket again(dial(open_lane));
   EXPECT_EQ(again.hear(1), "reset");
-  relay_.set(lane_, {});
-  const Socket healed(dial(lane_));
+  relay.set(open_lane, {});
+  const Socket healed(dial(open_lane));
   const Socket reached(accepted());
   healed.say("y");
   EXPECT_EQ(reached.hear(1), "y");
 }
 
 TEST_F(RelayTest, ALossyDirectionResetsWhatItCarries) {
-  relay_.set(lane_, LaneState{.back = Passage{.resets_per_mille = 1000}});
-  const Socket near(dial(lane_));
+  relay.set(open_lane, LaneState{.back = Passage{.resets_per_mille = 1000}});
+  const Socket near(dial(open_lane));
   const Socket far(accepted());
   near.say("x");
   ASSERT_EQ(far.hear(1), "x");
   far.say("lost");
   EXPECT_EQ(near.hear(4), "reset");
-  EXPECT_EQ(relay_.resets_drawn(), 1U);
+  EXPECT_EQ(relay.resets_drawn(), 1U);
 }
 
 TEST_F(RelayTest, MoreThanItHoldsSlowsTheWriterAndArrivesWhole) {
-  relay_.set(lane_, LaneState{.forth = Passage{.held = true}});
-  const Socket near(dial(lane_));
+  relay.set(open_lane, LaneState{.forth = Passage{.held = true}});
+  const Socket near(dial(open_lane));
   const Socket far(accepted());
   // More than the relay and all buffers of the kernel hold: the writer must be kept waiting.
   ::fcntl(near.descriptor(), F_SETFL, O_NONBLOCK);
@@ -189,7 +192,7 @@ TEST_F(RelayTest, MoreThanItHoldsSlowsTheWriterAndArrivesWhole) {
     ASSERT_LT(sent, std::size_t{64} << 20) << "nothing slows the writer";
   }
   ASSERT_GT(sent, tests::Relay::kWaitingBytesMax);
-  relay_.set(lane_, {});
+  relay.set(open_lane, {});
   EXPECT_EQ(far.hear(sent).size(), sent);
 }
 

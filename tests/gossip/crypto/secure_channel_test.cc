@@ -178,13 +178,13 @@ TEST(SecureChannel, DeliversTheSameOneOctetAtATime) {
 }
 
 RC_GTEST_PROP(SecureChannel, DeliversTheSameInAnyPieces, ()) {
-  static const Streams streams;
+  static const Streams kStreams;
   const Role role = *rc::gen::element(Role::kInitiator, Role::kResponder);
   const std::size_t size =
-      (role == Role::kInitiator ? streams.to_initiator : streams.to_responder).size();
+      (role == Role::kInitiator ? kStreams.to_initiator : kStreams.to_responder).size();
   auto cuts = *rc::gen::container<std::vector<std::size_t>>(rc::gen::inRange<std::size_t>(0, size));
   std::sort(cuts.begin(), cuts.end());
-  RC_ASSERT(heard_by(role, streams, cuts) == heard_by(role, streams, {}));
+  RC_ASSERT(heard_by(role, kStreams, cuts) == heard_by(role, kStreams, {}));
 }
 
 TEST(SecureChannel, GoesOnUnderTheNextKeyAfterARekeyByTime) {

@@ -17,11 +17,11 @@ using tests::member;
 using tests::wall;
 
 // A sponsor "a" with its roster, and joiners that ask it.
-struct World {
+struct JoinWorld {
   Admissions membership;
   Roster roster{kCluster, {verify_key_of(membership.operator_seed)}};
 
-  World() { roster.insert(to_record(kCluster, membership.founder())); }
+  JoinWorld() { roster.insert(to_record(kCluster, membership.founder())); }
 
   [[nodiscard]] JoinRequest request(const std::string& name, std::uint8_t token = 1) const {
     Member about = member(name, RosterState::kJoining);
@@ -46,27 +46,27 @@ struct World {
 };
 
 TEST(JudgeJoin, LetsTheHolderOfATokenIn) {
-  World world;
+  JoinWorld world;
   const auto entry = world.ask(world.request("b"));
   ASSERT_TRUE(entry.has_value()) << entry.error().message;
   EXPECT_EQ(world.roster.find(public_key_of(identity("b")))->member.name, "b");
 }
 
 TEST(JudgeJoin, RefusesATokenThatAnotherKeyUsedAndNamesIt) {
-  World world;
+  JoinWorld world;
   ASSERT_TRUE(world.ask(world.request("b")).has_value());
   EXPECT_THAT(world.refusal(world.request("c")), HasSubstr("used already, by b"));
 }
 
 // Both tasks that two such peers make at once would be called "7b".
 TEST(JudgeJoin, RefusesALetterThatAMemberHasAlready) {
-  World world;
+  JoinWorld world;
   ASSERT_TRUE(world.ask(world.request("b", 1)).has_value());
   EXPECT_THAT(world.refusal(world.request("c", 2)), HasSubstr("b has the letter b"));
 }
 
 TEST(JudgeJoin, RefusesAnAddressThatIsAnotherMembers) {
-  World world;
+  JoinWorld world;
   JoinRequest request = world.request("b");
   request.member.address = "a:7100";
   request = world.signed_request("b", 1, request.member);
@@ -74,7 +74,7 @@ TEST(JudgeJoin, RefusesAnAddressThatIsAnotherMembers) {
 }
 
 TEST(JudgeJoin, RefusesATokenThatAnOperatorWithdrew) {
-  World world;
+  JoinWorld world;
   const JoinRequest request = world.request("b");
   world.roster.insert(
       to_record(kCluster, withdraw(kCluster, world.membership.operator_seed, request.permit.id)));
@@ -83,7 +83,7 @@ TEST(JudgeJoin, RefusesATokenThatAnOperatorWithdrew) {
 
 // Its answer was lost, and so was the split's other side's.
 TEST(JudgeJoin, GivesBothKeysThatJoinedWithOneTokenInASplitTheirAnswersAgain) {
-  World world;
+  JoinWorld world;
   world.roster.insert(to_record(kCluster, world.membership.joined("b", 1)));
   world.roster.insert(to_record(kCluster, world.membership.joined("c", 1)));
   for (const char* name : {"b", "c"}) EXPECT_EQ(world.refusal(world.request(name, 1)), "") << name;
@@ -91,7 +91,7 @@ TEST(JudgeJoin, GivesBothKeysThatJoinedWithOneTokenInASplitTheirAnswersAgain) {
 }
 
 TEST(JudgeJoin, GivesTheSameKeyTheSameAnswerEvenAfterExpiry) {
-  World world;
+  JoinWorld world;
   const auto first = world.ask(world.request("b"));
   ASSERT_TRUE(first.has_value());
   const auto again = world.ask(world.request("b"), 5'000);
@@ -101,19 +101,19 @@ TEST(JudgeJoin, GivesTheSameKeyTheSameAnswerEvenAfterExpiry) {
 
 // Whoever may post entries would otherwise get the cluster's secrets with it.
 TEST(JudgeJoin, RefusesAnExpiredTokenAlsoWhereAnEntryThatAdmitsNobodyNamesIt) {
-  World world;
+  JoinWorld world;
   world.roster.insert(to_record(kCluster, world.membership.joined("b", 1, "b")));
   EXPECT_THAT(world.refusal(world.request("b"), 5'000), HasSubstr("expired"));
 }
 
 TEST(JudgeJoin, RefusesAnExpiredTokenAndSaysHowLongAgo) {
-  World world;
+  JoinWorld world;
   EXPECT_THAT(world.refusal(world.request("b"), 1'000), HasSubstr("expired 0 s ago"));
   EXPECT_THAT(world.refusal(world.request("b"), 5'000), HasSubstr("expired 66 minutes ago"));
 }
 
 TEST(JudgeJoin, RefusesATokenOfNoOperatorHere) {
-  World world;
+  JoinWorld world;
   JoinRequest request = world.request("b");
   Admissions stranger;
   stranger.operator_seed = tests::seed(7);
@@ -122,7 +122,7 @@ TEST(JudgeJoin, RefusesATokenOfNoOperatorHere) {
 }
 
 TEST(JudgeJoin, RefusesAForgedRequest) {
-  World world;
+  JoinWorld world;
   JoinRequest request = world.request("b");
   request.member.name = "root";
   EXPECT_THAT(world.refusal(request), HasSubstr("not signed with its token"));
@@ -133,7 +133,7 @@ TEST(JudgeJoin, RefusesAForgedRequest) {
 }
 
 TEST(JudgeJoin, RefusesANameThatIsTakenAndAKeyThatWasRemoved) {
-  World world;
+  JoinWorld world;
   JoinRequest request = world.request("b");
   request.member.name = "a";
   request = world.signed_request("b", 1, request.member);
@@ -149,7 +149,7 @@ TEST(JudgeJoin, RefusesANameThatIsTakenAndAKeyThatWasRemoved) {
 
 // A joiner and the sponsor's channel, wired together.
 struct JoinLink {
-  World world;
+  JoinWorld world;
   Token token{kCluster, world.membership.permit(1),
               {},       tests::seed(1),
               {},       {{"a:1", public_key_of(identity("a"))}}};
@@ -242,7 +242,7 @@ TEST(JoinRefusal, SendsTheJoinerToTheNextSponsorOnlyWhereItIsThisOnesAlone) {
 }
 
 TEST(JoinMessages, CutOffAnywhereAreRefused) {
-  const World world;
+  const JoinWorld world;
   const crdt::Bytes request = encode(world.request("b"));
   for (std::size_t size = 0; size < request.size(); ++size) {
     EXPECT_FALSE(decode_join_request(crdt::BytesView(request).substr(0, size)).has_value());

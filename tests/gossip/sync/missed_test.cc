@@ -18,7 +18,7 @@ using testing::IsEmpty;
 constexpr ReplicaId kBefore{1};  // A former run of the sender's store,
 constexpr ReplicaId kOwnRun{2};  // and the one of now.
 constexpr ReplicaId kAsking{3};
-constexpr ReplicaId kThird{4};
+constexpr ReplicaId kThirdRun{4};
 
 class MissedTest : public testing::Test {
  protected:
@@ -49,7 +49,7 @@ class MissedTest : public testing::Test {
 
 TEST_F(MissedTest, IsWhatRunsOfThisStoreWroteBehindTheCursorWithTheContextThatWasHeldThere) {
   write("k", kBefore);
-  write("k", kThird, {}, {kThird, 5});
+  write("k", kThirdRun, {}, {kThirdRun, 5});
   const std::uint64_t told = repository.head();
   write("k", kBefore, {{"tone", "1"}});
   write("new", kBefore);
@@ -59,7 +59,7 @@ TEST_F(MissedTest, IsWhatRunsOfThisStoreWroteBehindTheCursorWithTheContextThatWa
   EXPECT_THAT(missed.rows, ElementsAre(told + 1, told + 2, told + 3));
   ASSERT_EQ(missed.want.documents.size(), 2u);
   EXPECT_EQ(missed.want.documents[0].key, "k");
-  EXPECT_EQ(missed.want.documents[0].context, (VersionVector{{kBefore, 1}, {kThird, 1}}));
+  EXPECT_EQ(missed.want.documents[0].context, (VersionVector{{kBefore, 1}, {kThirdRun, 1}}));
   EXPECT_EQ(missed.want.documents[1].context, VersionVector());
   EXPECT_THAT(missed.want.records, ElementsAre("tone", "ttwo"));
 }
@@ -69,7 +69,7 @@ TEST_F(MissedTest, LeavesToOffersWhatAnotherPeerHasWrittenAsWell) {
   const std::uint64_t told = repository.head();
   write("shared", kBefore);
   write("own", kBefore);
-  write("shared", kThird, {}, {kThird, 5});
+  write("shared", kThirdRun, {}, {kThirdRun, 5});
   const Missed missed = missed_since(told);
   EXPECT_THAT(missed.rows, ElementsAre(told + 2));
   ASSERT_EQ(missed.want.documents.size(), 1u);

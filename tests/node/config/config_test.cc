@@ -35,7 +35,7 @@ class ConfigTest : public testing::Test {
   ConfigTest() {
     write("identity.key", gossip::exposed_hex(key_number(1)) + "\n");
     write("secret", "shhh\n");
-    config_ = {
+    config_json = {
         {"name", "a"},
         {"letter", "a"},
         {"data_dir", "store"},
@@ -48,7 +48,7 @@ class ConfigTest : public testing::Test {
           {"list", {{{"name", "b"}, {"address", "b:7100"}, {"public_key", public_hex(2)}}}}}}};
   }
 
-  std::string path(const std::string& name) const { return (folder_.path() / name).string(); }
+  std::string path(const std::string& name) const { return (folder.path() / name).string(); }
 
   void write(const std::string& name, const std::string& text) const {
     std::ofstream(path(name)) << text;
@@ -56,27 +56,27 @@ class ConfigTest : public testing::Test {
   }
 
   crdt::Result<node::Config> load() {
-    write("config.json", config_.dump());
+    write("config.json", config_json.dump());
     return node::load_config(path("config.json"));
   }
 
   std::string refusal() {
     const auto loaded = load();
-    EXPECT_FALSE(loaded) << config_.dump(2);
+    EXPECT_FALSE(loaded) << config_json.dump(2);
     return loaded ? "" : loaded.error().message;
   }
 
   // With one value changed, given as a JSON pointer.
   std::string refusal_of(const char* where, const json& value) {
-    const json before = config_;
-    config_[json::json_pointer(where)] = value;
+    const json before = config_json;
+    config_json[json::json_pointer(where)] = value;
     std::string message = refusal();
-    config_ = before;
+    config_json = before;
     return message;
   }
 
-  tests::TemporaryFolder folder_;
-  json config_;
+  tests::TemporaryFolder folder;
+  json config_json;
 };
 
 TEST_F(ConfigTest, FillsInWhatIsNotSaidAndFindsFilesBesideItself) {
@@ -97,14 +97,14 @@ TEST_F(ConfigTest, FillsInWhatIsNotSaidAndFindsFilesBesideItself) {
 }
 
 TEST_F(ConfigTest, TakesEverySetting) {
-  config_["reply_hold_ms"] = 0;
-  config_["drain_ms"] = 700;
-  config_["retention_days"] = 30;
-  config_["data_dir"] = "/var/lib/muster";
-  config_["limits"] = {{"body_bytes", 4096}, {"connections", 7}};
-  config_["log"] = {
+  config_json["reply_hold_ms"] = 0;
+  config_json["drain_ms"] = 700;
+  config_json["retention_days"] = 30;
+  config_json["data_dir"] = "/var/lib/muster";
+  config_json["limits"] = {{"body_bytes", 4096}, {"connections", 7}};
+  config_json["log"] = {
       {"level", "debug"}, {"file", "log"}, {"rotate_bytes", 5000}, {"rotate_files", 2}};
-  config_["store"] = {{"map_bytes", 1 << 20}, {"disk_reserve_bytes", 0}};
+  config_json["store"] = {{"map_bytes", 1 << 20}, {"disk_reserve_bytes", 0}};
   const auto config = load();
   ASSERT_TRUE(config) << config.error().message;
   EXPECT_EQ(config->replica.reply_hold_max.count(), 0);
@@ -142,8 +142,8 @@ TEST_F(ConfigTest, RefusesUnknownKeysAndGuessesWhatWasMeant) {
 }
 
 TEST_F(ConfigTest, NamesASectionThatIsMisspeltNotWhatItSeemsToLack) {
-  config_["slak"] = config_["slack"];
-  config_.erase("slack");
+  config_json["slak"] = config_json["slack"];
+  config_json.erase("slack");
   EXPECT_THAT(refusal(), AllOf(HasSubstr("slak: there is no such setting"),
                                HasSubstr("did you mean \"slack\"?")));
 }
@@ -161,13 +161,13 @@ TEST_F(ConfigTest, NamesThePlaceOfAWrongType) {
 }
 
 TEST_F(ConfigTest, RefusesOnePortForTwoListeners) {
-  config_["slack"]["listen"] = "0.0.0.0:8080";
+  config_json["slack"]["listen"] = "0.0.0.0:8080";
   EXPECT_THAT(refusal_of("/admin/listen", "127.0.0.1:8080"),
               HasSubstr("admin.listen: slack.listen has this port"));
-  config_["admin"]["listen"] = "[::1]:8080";
+  config_json["admin"]["listen"] = "[::1]:8080";
   EXPECT_TRUE(load());  // The other family.
-  config_["slack"]["listen"] = "127.0.0.2:8080";
-  config_["admin"]["listen"] = "127.0.0.1:8080";
+  config_json["slack"]["listen"] = "127.0.0.2:8080";
+  config_json["admin"]["listen"] = "127.0.0.1:8080";
   EXPECT_TRUE(load());
 }
 
@@ -188,17 +188,17 @@ TEST_F(ConfigTest, RefusesToBeItsOwnPeerAndTwins) {
   EXPECT_THAT(refusal_of("/peers/list/0/name", "a"), HasSubstr("this is the peer itself"));
   EXPECT_THAT(refusal_of("/peers/list/0/public_key", public_hex(1)),
               HasSubstr("b has this peer's own key"));
-  json twin = config_["peers"]["list"][0];
+  json twin = config_json["peers"]["list"][0];
   twin["name"] = "c";
   EXPECT_THAT(refusal_of("/peers/list/1", twin), HasSubstr("b and c have the same key"));
-  twin = config_["peers"]["list"][0];
+  twin = config_json["peers"]["list"][0];
   twin["public_key"] = public_hex(3);
   EXPECT_THAT(refusal_of("/peers/list/1", twin), HasSubstr("two peers are called b"));
 }
 
 TEST_F(ConfigTest, RefusesMorePeersThanAClusterMayHave) {
   for (std::size_t i = 0; i < gossip::Config::kPeersMax; ++i) {
-    config_["peers"]["list"].push_back(
+    config_json["peers"]["list"].push_back(
         {{"name", "p" + std::to_string(i)},
          {"address", "b:1"},
          {"public_key", std::string(59, 'a') + std::to_string(10'000 + i)}});
@@ -220,9 +220,9 @@ TEST_F(ConfigTest, SaysWhichSecretItCannotRead) {
 }
 
 TEST_F(ConfigTest, TakesTheSigningSecretFromTheEnvironmentToo) {
-  config_["slack"]["signing_secret_env"] = "MUSTER_TEST_SECRET";
+  config_json["slack"]["signing_secret_env"] = "MUSTER_TEST_SECRET";
   EXPECT_THAT(refusal(), HasSubstr("expected this or signing_secret_env, and not both"));
-  config_["slack"].erase("signing_secret_file");
+  config_json["slack"].erase("signing_secret_file");
   EXPECT_THAT(refusal(), HasSubstr("the variable MUSTER_TEST_SECRET is not set"));
   ::setenv("MUSTER_TEST_SECRET", "from outside", 1);
   const auto config = load();
@@ -233,17 +233,17 @@ TEST_F(ConfigTest, TakesTheSigningSecretFromTheEnvironmentToo) {
 
 TEST_F(ConfigTest, TakesTheBotTokenFromAFileOrFromTheEnvironment) {
   write("token", "xoxb-1\n");
-  config_["slack"]["bot_token_file"] = "token";
-  config_["slack"]["api_url"] = "https://slack-gov.com/api/";
+  config_json["slack"]["bot_token_file"] = "token";
+  config_json["slack"]["api_url"] = "https://slack-gov.com/api/";
   const auto config = load();
   ASSERT_TRUE(config) << config.error().message;
   EXPECT_EQ(config->slack_api.token, "xoxb-1");
   EXPECT_EQ(config->slack_api.url, "https://slack-gov.com/api/");
   EXPECT_TRUE(config->replica.slack_calls);
 
-  config_["slack"]["bot_token_env"] = "MUSTER_TEST_TOKEN";
+  config_json["slack"]["bot_token_env"] = "MUSTER_TEST_TOKEN";
   EXPECT_THAT(refusal(), HasSubstr("expected this or bot_token_env, and not both"));
-  config_["slack"].erase("bot_token_file");
+  config_json["slack"].erase("bot_token_file");
   ::setenv("MUSTER_TEST_TOKEN", "xoxb-2", 1);
   const auto from_outside = load();
   ::unsetenv("MUSTER_TEST_TOKEN");
@@ -256,7 +256,7 @@ TEST_F(ConfigTest, WithoutABotTokenNothingIsCalledAndItSaysWhy) {
   ASSERT_TRUE(unasked);
   EXPECT_FALSE(unasked->replica.slack_calls);
   EXPECT_EQ(unasked->slack_api.lacks, "");
-  config_["slack"]["bot_token_file"] = "token";
+  config_json["slack"]["bot_token_file"] = "token";
   const auto missing = load();
   ASSERT_TRUE(missing) << missing.error().message;
   EXPECT_FALSE(missing->replica.slack_calls);
@@ -308,15 +308,15 @@ TEST_F(ConfigTest, SaysWhereTheFileIsNotJson) {
 }
 
 TEST_F(ConfigTest, FindsTheStoreWithoutTheSecrets) {
-  config_["identity_file"] = "nowhere";
-  write("config.json", config_.dump());
+  config_json["identity_file"] = "nowhere";
+  write("config.json", config_json.dump());
   const auto found = node::store_place_in(path("config.json"));
   ASSERT_TRUE(found) << found.error().message;
   EXPECT_EQ(found->data_dir, path("store"));
 }
 
 TEST_F(ConfigTest, OperatorsAreServedOnThisMachineAloneUnlessTheFileSaysOtherwise) {
-  config_.erase("admin");
+  config_json.erase("admin");
   const auto config = load();
   ASSERT_TRUE(config) << config.error().message;
   EXPECT_EQ(config->admin_listen, "127.0.0.1:8081");

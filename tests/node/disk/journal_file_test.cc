@@ -23,20 +23,20 @@ class JournalFileTest : public testing::Test {
   [[nodiscard]] std::string path_of(std::uint64_t identity) const {
     char name[32];
     std::snprintf(name, sizeof name, "journal-%016llx", static_cast<unsigned long long>(identity));
-    return folder_.path() / name;
+    return folder.path() / name;
   }
 
-  tests::TemporaryFolder folder_;
-  JournalFile file_{folder_.path()};
+  tests::TemporaryFolder folder;
+  JournalFile opened_file{folder.path()};
 };
 
 TEST_F(JournalFileTest, HoldsWhatWasWrittenForWhoeverOpensItNext) {
-  const auto identity = file_.make();
+  const auto identity = opened_file.make();
   ASSERT_TRUE(identity) << identity.error().message;
-  ASSERT_TRUE(file_.write(3, Bytes(2 * kPage, 'x')));
-  ASSERT_TRUE(file_.sync());
+  ASSERT_TRUE(opened_file.write(3, Bytes(2 * kPage, 'x')));
+  ASSERT_TRUE(opened_file.sync());
   for (const auto access : {JournalFile::Access::kOwner, JournalFile::Access::kBystander}) {
-    JournalFile again(folder_.path(), access);
+    JournalFile again(folder.path(), access);
     ASSERT_TRUE(again.open(*identity));
     const auto read = again.read(2, 4);
     ASSERT_TRUE(read) << read.error().message;
@@ -45,7 +45,7 @@ TEST_F(JournalFileTest, HoldsWhatWasWrittenForWhoeverOpensItNext) {
 }
 
 TEST_F(JournalFileTest, AllOfItIsAllocatedWhenItIsMade) {
-  const auto identity = file_.make();
+  const auto identity = opened_file.make();
   ASSERT_TRUE(identity);
   EXPECT_EQ(std::filesystem::file_size(path_of(*identity)), JournalFile::kPages * kPage);
 }
@@ -60,14 +60,14 @@ std::size_t first_allocated(const std::string& path, std::size_t from) {
 
 // A page that is only allocated costs its sync a commit of the file system's own journal.
 TEST_F(JournalFileTest, AlsoAfterARestartPagesAreFilledAheadOfWhatIsWritten) {
-  const auto identity = file_.make();
+  const auto identity = opened_file.make();
   ASSERT_TRUE(identity);
-  ASSERT_TRUE(file_.write(1, Bytes(kPage, 'x')));
-  ASSERT_TRUE(file_.sync());
+  ASSERT_TRUE(opened_file.write(1, Bytes(kPage, 'x')));
+  ASSERT_TRUE(opened_file.sync());
   const std::size_t filled = first_allocated(path_of(*identity), 1);
   if (filled == JournalFile::kPages) GTEST_SKIP() << "this file system tells no holes";
   EXPECT_GT(filled, 3);
-  JournalFile again(folder_.path());
+  JournalFile again(folder.path());
   ASSERT_TRUE(again.open(*identity));
   ASSERT_TRUE(again.write(filled - 1, Bytes(2 * kPage, 'y')));
   ASSERT_TRUE(again.sync());
@@ -76,62 +76,62 @@ TEST_F(JournalFileTest, AlsoAfterARestartPagesAreFilledAheadOfWhatIsWritten) {
 }
 
 TEST_F(JournalFileTest, PagesAreFilledBetweenCommitsBeforeOneNeedsThem) {
-  const auto identity = file_.make();
+  const auto identity = opened_file.make();
   ASSERT_TRUE(identity);
-  file_.fill_ahead();
+  opened_file.fill_ahead();
   const std::size_t filled = first_allocated(path_of(*identity), 0);
   if (filled == JournalFile::kPages) GTEST_SKIP() << "this file system tells no holes";
   for (std::size_t slot = 0; slot < 10 * filled; ++slot) {
-    ASSERT_TRUE(file_.write(slot, Bytes(kPage, 'x')));
-    ASSERT_TRUE(file_.sync());
+    ASSERT_TRUE(opened_file.write(slot, Bytes(kPage, 'x')));
+    ASSERT_TRUE(opened_file.sync());
     ASSERT_GT(first_allocated(path_of(*identity), 0), slot + 1) << "the next commit would wait";
-    file_.fill_ahead();
+    opened_file.fill_ahead();
   }
   EXPECT_LT(first_allocated(path_of(*identity), 0), 16 * filled) << "more than is needed soon";
-  EXPECT_EQ(*file_.read(10 * filled - 1, 2), Bytes(kPage, 'x') + Bytes(kPage, '\0'));
+  EXPECT_EQ(*opened_file.read(10 * filled - 1, 2), Bytes(kPage, 'x') + Bytes(kPage, '\0'));
 }
 
 TEST_F(JournalFileTest, ASmallOneOfBeforeIsUsedOnInItsOwnSize) {
-  const auto identity = file_.make();
+  const auto identity = opened_file.make();
   ASSERT_TRUE(identity);
   std::filesystem::resize_file(path_of(*identity), JournalFile::kSmallPages * kPage);
-  ASSERT_TRUE(file_.open(*identity));
-  EXPECT_EQ(file_.pages(), JournalFile::kSmallPages);
-  ASSERT_TRUE(file_.make());
-  EXPECT_EQ(file_.pages(), JournalFile::kPages);
+  ASSERT_TRUE(opened_file.open(*identity));
+  EXPECT_EQ(opened_file.pages(), JournalFile::kSmallPages);
+  ASSERT_TRUE(opened_file.make());
+  EXPECT_EQ(opened_file.pages(), JournalFile::kPages);
 }
 
 TEST_F(JournalFileTest, ANewOneLeavesThoseBeforeUntilTheyAreRemoved) {
-  const auto first = file_.make();
+  const auto first = opened_file.make();
   ASSERT_TRUE(first);
-  ASSERT_TRUE(file_.write(0, Bytes(kPage, 'x')));
-  const auto second = file_.make();
+  ASSERT_TRUE(opened_file.write(0, Bytes(kPage, 'x')));
+  const auto second = opened_file.make();
   ASSERT_TRUE(second);
   EXPECT_NE(*first, *second);
   EXPECT_TRUE(std::filesystem::exists(path_of(*first)));
-  EXPECT_EQ(*file_.read(0, 1), Bytes(kPage, '\0'));
-  std::ofstream(folder_.path() / "data.mdb") << "the store";
-  file_.remove_others();
+  EXPECT_EQ(*opened_file.read(0, 1), Bytes(kPage, '\0'));
+  std::ofstream(folder.path() / "data.mdb") << "the store";
+  opened_file.remove_others();
   EXPECT_FALSE(std::filesystem::exists(path_of(*first)));
   EXPECT_TRUE(std::filesystem::exists(path_of(*second)));
-  EXPECT_TRUE(std::filesystem::exists(folder_.path() / "data.mdb"));
+  EXPECT_TRUE(std::filesystem::exists(folder.path() / "data.mdb"));
 }
 
 TEST_F(JournalFileTest, OneThatIsMissingOrCutIsAnErrorThatNamesIt) {
-  const auto identity = file_.make();
+  const auto identity = opened_file.make();
   ASSERT_TRUE(identity);
   std::filesystem::resize_file(path_of(*identity), kPage);
-  const auto cut = file_.open(*identity);
+  const auto cut = opened_file.open(*identity);
   ASSERT_FALSE(cut);
   EXPECT_THAT(cut.error().message, HasSubstr(path_of(*identity)));
-  file_.remove();
-  const auto missing = file_.open(*identity);
+  opened_file.remove();
+  const auto missing = opened_file.open(*identity);
   ASSERT_FALSE(missing);
   EXPECT_THAT(missing.error().message, HasSubstr("No such file"));
 }
 
 TEST_F(JournalFileTest, WhereNoFileCanBeMadeTheErrorSaysWhy) {
-  JournalFile nowhere(folder_.path() / "not there");
+  JournalFile nowhere(folder.path() / "not there");
   const auto made = nowhere.make();
   ASSERT_FALSE(made);
   EXPECT_THAT(made.error().message, HasSubstr("No such file"));

@@ -30,20 +30,20 @@ namespace fs = std::filesystem;
 class LmdbStoreTest : public testing::Test {
  protected:
   LmdbStoreTest() {
-    options_.dir = (folder_.path() / "store").string();
-    options_.cluster = "demo";
-    options_.node = "a";
-    options_.disk_reserve_bytes = 0;
+    options.dir = (folder.path() / "store").string();
+    options.cluster = "demo";
+    options.node = "a";
+    options.disk_reserve_bytes = 0;
   }
 
   std::unique_ptr<LmdbStore> open() {
-    auto store = LmdbStore::open(options_);
+    auto store = LmdbStore::open(options);
     EXPECT_TRUE(store) << store.error().message;
     return store ? std::move(*store) : nullptr;
   }
 
   std::string refusal() {
-    const auto store = LmdbStore::open(options_);
+    const auto store = LmdbStore::open(options);
     EXPECT_FALSE(store);
     return store ? "" : store.error().message;
   }
@@ -57,7 +57,7 @@ class LmdbStoreTest : public testing::Test {
     ASSERT_TRUE(store->commit());
   }
 
-  std::string data() const { return options_.dir + "/data.mdb"; }
+  std::string data() const { return options.dir + "/data.mdb"; }
 
   void overwrite(std::uint64_t offset, const std::string& bytes) const {
     std::fstream file(data(), std::ios::in | std::ios::out | std::ios::binary);
@@ -94,8 +94,8 @@ class LmdbStoreTest : public testing::Test {
     ::close(other);
   }
 
-  tests::TemporaryFolder folder_;
-  LmdbStore::Options options_;
+  tests::TemporaryFolder folder;
+  LmdbStore::Options options;
 };
 
 TEST_F(LmdbStoreTest, HoldsWhatWasCommittedWhenItIsOpenedAgain) {
@@ -114,7 +114,7 @@ TEST_F(LmdbStoreTest, HoldsWhatWasCommittedWhenItIsOpenedAgain) {
 TEST_F(LmdbStoreTest, HoldsWhatWasCommittedWhenTheProcessIsKilled) {
   const pid_t child = ::fork();
   if (child == 0) {
-    auto store = LmdbStore::open(options_);
+    auto store = LmdbStore::open(options);
     (*store)->begin().put("k", "v");
     const bool committed = (*store)->commit().has_value();
     (*store)->begin().put("k", "uncommitted");
@@ -130,10 +130,10 @@ TEST_F(LmdbStoreTest, HoldsWhatWasCommittedWhenTheProcessIsKilled) {
 TEST_F(LmdbStoreTest, KeepsItsFilesToItsUser) {
   fill();
   struct stat info {};
-  ASSERT_EQ(::stat(options_.dir.c_str(), &info), 0);
+  ASSERT_EQ(::stat(options.dir.c_str(), &info), 0);
   EXPECT_EQ(info.st_mode & 0777, 0700U);
   for (const char* name : {"/data.mdb", "/lock"}) {
-    ASSERT_EQ(::stat((options_.dir + name).c_str(), &info), 0);
+    ASSERT_EQ(::stat((options.dir + name).c_str(), &info), 0);
     EXPECT_EQ(info.st_mode & 0777, 0600U) << name;
   }
 }
@@ -146,7 +146,7 @@ TEST_F(LmdbStoreTest, RefusesToOpenTwiceAndSaysWhoHasIt) {
 
 TEST_F(LmdbStoreTest, RefusesAStoreOfAnotherNodeOrCluster) {
   fill();
-  options_.node = "b";
+  options.node = "b";
   EXPECT_THAT(refusal(), AllOf(HasSubstr("belongs to peer a of cluster demo"),
                                HasSubstr("is for peer b of cluster demo")));
 }
@@ -163,7 +163,7 @@ TEST_F(LmdbStoreTest, TakesAStoreOfAFormatBeforeAndMarksItAsItsOwn) {
   for (const crdt::BytesView before : node::kStoreFormatsBefore) {
     mark(std::string(before));
     EXPECT_EQ(open()->begin().get("key 1"), Bytes(200, 'v'));
-    const auto snapshot = node::LmdbSnapshot::open(options_.dir);
+    const auto snapshot = node::LmdbSnapshot::open(options.dir);
     ASSERT_TRUE(snapshot) << snapshot.error().message;
     EXPECT_EQ((*snapshot)->marker().format, node::kStoreFormat);
     EXPECT_EQ((*snapshot)->marker().node, "a");
@@ -171,12 +171,12 @@ TEST_F(LmdbStoreTest, TakesAStoreOfAFormatBeforeAndMarksItAsItsOwn) {
 }
 
 TEST_F(LmdbStoreTest, RefusesTheEnvironmentOfAnotherProgram) {
-  fs::create_directories(options_.dir);
+  fs::create_directories(options.dir);
   MDB_env* env = nullptr;
   MDB_txn* txn = nullptr;
   MDB_dbi dbi = 0;
   ASSERT_EQ(mdb_env_create(&env), 0);
-  ASSERT_EQ(mdb_env_open(env, options_.dir.c_str(), 0, 0600), 0);
+  ASSERT_EQ(mdb_env_open(env, options.dir.c_str(), 0, 0600), 0);
   ASSERT_EQ(mdb_txn_begin(env, nullptr, 0, &txn), 0);
   ASSERT_EQ(mdb_dbi_open(txn, nullptr, 0, &dbi), 0);
   MDB_val key{3, const_cast<char*>("key")}, value{5, const_cast<char*>("value")};
@@ -187,7 +187,7 @@ TEST_F(LmdbStoreTest, RefusesTheEnvironmentOfAnotherProgram) {
 }
 
 TEST_F(LmdbStoreTest, RefusesAFileThatIsNoStore) {
-  fs::create_directories(options_.dir);
+  fs::create_directories(options.dir);
   std::ofstream(data()) << std::string(20'000, 'x');
   EXPECT_THAT(refusal(), AllOf(HasSubstr("not an LMDB file"), HasSubstr("restore a backup")));
 }
@@ -201,7 +201,7 @@ TEST_F(LmdbStoreTest, RefusesAFileThatWasCutShort) {
 // LMDB itself would end with a signal on most of these.
 TEST_F(LmdbStoreTest, NoDamagedPageEndsTheProcess) {
   fill();
-  const fs::path sound = folder_.path() / "sound";
+  const fs::path sound = folder.path() / "sound";
   fs::copy_file(data(), sound);
   const std::uint64_t size = fs::file_size(data());
   int refused = 0;
@@ -214,7 +214,7 @@ TEST_F(LmdbStoreTest, NoDamagedPageEndsTheProcess) {
         continue;
       }
       // Not found, so LMDB must be able to read all of it.
-      const auto store = LmdbStore::open(options_);
+      const auto store = LmdbStore::open(options);
       if (!store) continue;
       std::size_t octets = 0;
       (*store)->begin().scan("", "", [&](crdt::BytesView key, crdt::BytesView value) {
@@ -229,11 +229,11 @@ TEST_F(LmdbStoreTest, NoDamagedPageEndsTheProcess) {
 
 TEST_F(LmdbStoreTest, ADamagedStoreIsPutAsideWherePeersCanFillANewOne) {
   std::vector<std::string> told;
-  options_.on_put_aside = [&](const std::string& text) { told.push_back(text); };
+  options.on_put_aside = [&](const std::string& text) { told.push_back(text); };
   for (const std::string name : {"data.mdb.damaged-1", "data.mdb.damaged-2"}) {
     fill();
     const std::string journal = "journal-00000000000000ff";
-    std::ofstream(options_.dir + "/" + journal) << "changes";
+    std::ofstream(options.dir + "/" + journal) << "changes";
     const std::uintmax_t size = fs::file_size(data());
     fs::resize_file(data(), size / 2);
     const auto store = open();
@@ -244,12 +244,13 @@ TEST_F(LmdbStoreTest, ADamagedStoreIsPutAsideWherePeersCanFillANewOne) {
       return true;
     });
     EXPECT_THAT(rows, testing::ElementsAre(crdt::keyspace::catching_up()));
-    EXPECT_EQ(fs::file_size(options_.dir + "/" + name), size / 2);
+    EXPECT_EQ(fs::file_size(options.dir + "/" + name), size / 2);
     EXPECT_THAT(told.back(), AllOf(HasSubstr("cut short"), HasSubstr(name)));
     // What waited in its journal belongs to it, and is named with it.
-    EXPECT_FALSE(fs::exists(options_.dir + "/" + journal));
-    EXPECT_TRUE(fs::exists(options_.dir + "/" + name + "." + journal));
-    EXPECT_THAT(told.back(), HasSubstr(name + "." + journal));
+    EXPECT_FALSE(fs::exists(options.dir + "/" + journal));
+    const std::string file = (name + ".").append(journal);
+    EXPECT_TRUE(fs::exists(fs::path(options.dir) / file));
+    EXPECT_THAT(told.back(), HasSubstr(file));
   }
   EXPECT_EQ(told.size(), 2u);
 }
@@ -257,14 +258,14 @@ TEST_F(LmdbStoreTest, ADamagedStoreIsPutAsideWherePeersCanFillANewOne) {
 // Stops the making of a store after its first page, as a power cut or a full disk can. LMDB alone
 // would leave a file whose second page is missing.
 TEST_F(LmdbStoreTest, AStoreWhoseMakingWasCutOffIsMadeAnew) {
-  fs::create_directories(options_.dir);
-  std::ofstream(options_.dir + "/lock.mdb") << std::string(10'000, '\0');  // LMDB's is as long.
+  fs::create_directories(options.dir);
+  std::ofstream(options.dir + "/lock.mdb") << std::string(10'000, '\0');  // LMDB's is as long.
   const pid_t child = ::fork();
   if (child == 0) {
     const rlimit one_page{4'096, 4'096};
     ::signal(SIGXFSZ, SIG_IGN);
     ::setrlimit(RLIMIT_FSIZE, &one_page);
-    ::_exit(LmdbStore::open(options_) ? 1 : 0);
+    ::_exit(LmdbStore::open(options) ? 1 : 0);
   }
   int status = 0;
   ::waitpid(child, &status, 0);
@@ -275,7 +276,7 @@ TEST_F(LmdbStoreTest, AStoreWhoseMakingWasCutOffIsMadeAnew) {
 }
 
 TEST_F(LmdbStoreTest, WhatAProcessLeftThatWasKilledWhileItMadeTheStoreIsInNobodysWay) {
-  fs::create_directories(options_.dir);
+  fs::create_directories(options.dir);
   std::ofstream(data() + ".new") << std::string(5'000, 'x');
   open();
   EXPECT_FALSE(fs::exists(data() + ".new"));
@@ -290,10 +291,10 @@ TEST_F(LmdbStoreTest, RefusesAnEmptyFile) {
 }
 
 TEST_F(LmdbStoreTest, RefusesAnEnvironmentThatHoldsNothing) {
-  fs::create_directories(options_.dir);
+  fs::create_directories(options.dir);
   MDB_env* env = nullptr;
   ASSERT_EQ(mdb_env_create(&env), 0);
-  ASSERT_EQ(mdb_env_open(env, options_.dir.c_str(), 0, 0600), 0);
+  ASSERT_EQ(mdb_env_open(env, options.dir.c_str(), 0, 0600), 0);
   mdb_env_close(env);
   EXPECT_THAT(refusal(), HasSubstr("another program"));
 }
@@ -309,9 +310,9 @@ TEST_F(LmdbStoreTest, WhereItsFileWasTakenAwayAFailedCommitDoesNotBeginAnEmptyOn
 }
 
 TEST_F(LmdbStoreTest, SaysWhatToDoAboutAPlaceItCannotWrite) {
-  std::ofstream(folder_.path() / "file") << "x";
-  options_.dir = (folder_.path() / "file" / "store").string();
-  EXPECT_THAT(refusal(), AllOf(HasSubstr(options_.dir), HasSubstr("set data_dir")));
+  std::ofstream(folder.path() / "file") << "x";
+  options.dir = (folder.path() / "file" / "store").string();
+  EXPECT_THAT(refusal(), AllOf(HasSubstr(options.dir), HasSubstr("set data_dir")));
 }
 
 TEST_F(LmdbStoreTest, RefusesACommitThatWouldEatTheReserve) {
@@ -319,8 +320,8 @@ TEST_F(LmdbStoreTest, RefusesACommitThatWouldEatTheReserve) {
   EXPECT_GT(store->size().free_bytes, 0U);
   store->begin().put("k", "v");
   ASSERT_TRUE(store->commit());
-  options_.disk_reserve_bytes = ~std::uint64_t{0};
-  options_.dir += "2";
+  options.disk_reserve_bytes = ~std::uint64_t{0};
+  options.dir += "2";
   const auto reserved = open();
   reserved->begin().put("k", "v");
   const auto result = reserved->commit();
@@ -363,7 +364,7 @@ TEST_F(LmdbStoreTest, AnIoErrorRefusesTheCommitAndTheStoreIsOpenedAgain) {
 }
 
 TEST_F(LmdbStoreTest, AFullMapRefusesOneCommitAndIsThenLarger) {
-  options_.map_bytes = 1 << 20;
+  options.map_bytes = 1 << 20;
   const auto store = open();
   crdt::Transaction& txn = store->begin();
   for (int i = 0; i < 200; ++i) txn.put(std::to_string(i), Bytes(8000, 'v'));

@@ -41,41 +41,41 @@ class StoreContract : public testing::TestWithParam<StoreKind> {
   StoreContract() {
     const StoreKind kind = GetParam();
     if (kind == StoreKind::kMemory) {
-      store_ = std::make_unique<MemoryStore>();
+      subject = std::make_unique<MemoryStore>();
       return;
     }
-    store_ = open_lmdb(folder_.path() / "store");
+    subject = open_lmdb(scratch.path() / "store");
     if (kind == StoreKind::kLmdb) return;
-    behind_ = std::move(store_);
+    behind = std::move(subject);
     WriteBehind::Limits limits;
     if (kind == StoreKind::kEager) limits.waiting_bytes = 0;
-    journal_ = std::make_unique<JournalFile>(folder_.path() / "store");
-    auto front = std::make_unique<WriteBehind>(*behind_, *journal_, limits);
+    journal = std::make_unique<JournalFile>(scratch.path() / "store");
+    auto front = std::make_unique<WriteBehind>(*behind, *journal, limits);
     EXPECT_TRUE(front->open());
-    store_ = std::move(front);
+    subject = std::move(front);
   }
 
   void put_all(std::initializer_list<BytesView> keys) {
-    crdt::Transaction& txn = store_->begin();
+    crdt::Transaction& txn = subject->begin();
     for (const BytesView key : keys) txn.put(key, "value of " + Bytes(key));
-    ASSERT_TRUE(store_->commit());
+    ASSERT_TRUE(subject->commit());
   }
 
   std::vector<Bytes> keys_in(BytesView from, BytesView to, std::size_t max = 1000) {
     std::vector<Bytes> keys;
-    store_->begin().scan(from, to, [&](BytesView key, BytesView value) {
+    subject->begin().scan(from, to, [&](BytesView key, BytesView value) {
       EXPECT_EQ(value, "value of " + Bytes(key));
       keys.emplace_back(key);
       return keys.size() < max;
     });
-    store_->abort();
+    subject->abort();
     return keys;
   }
 
-  tests::TemporaryFolder folder_;
-  std::unique_ptr<Store> behind_;
-  std::unique_ptr<JournalFile> journal_;
-  std::unique_ptr<Store> store_;
+  tests::TemporaryFolder scratch;
+  std::unique_ptr<Store> behind;
+  std::unique_ptr<JournalFile> journal;
+  std::unique_ptr<Store> subject;
 };
 
 INSTANTIATE_TEST_SUITE_P(All, StoreContract,
@@ -83,24 +83,24 @@ INSTANTIATE_TEST_SUITE_P(All, StoreContract,
                                          StoreKind::kLazy));
 
 TEST_P(StoreContract, ShowsAWriteInItsOwnTransactionAndAfterTheCommit) {
-  crdt::Transaction& txn = store_->begin();
+  crdt::Transaction& txn = subject->begin();
   EXPECT_EQ(txn.get("k"), std::nullopt);
   txn.put("k", "v");
   EXPECT_EQ(txn.get("k"), "v");
-  ASSERT_TRUE(store_->commit());
-  EXPECT_EQ(store_->begin().get("k"), "v");
-  store_->abort();
+  ASSERT_TRUE(subject->commit());
+  EXPECT_EQ(subject->begin().get("k"), "v");
+  subject->abort();
 }
 
 TEST_P(StoreContract, AnAbortTakesBackPutsAndErases) {
   put_all({"a", "b"});
-  crdt::Transaction& txn = store_->begin();
+  crdt::Transaction& txn = subject->begin();
   txn.put("a", "other");
   txn.put("c", "new");
   txn.erase("b");
   txn.erase("not there");
   EXPECT_EQ(txn.get("b"), std::nullopt);
-  store_->abort();
+  subject->abort();
   EXPECT_THAT(keys_in("a", ""), ElementsAre("a", "b"));
 }
 
@@ -115,7 +115,7 @@ TEST_P(StoreContract, ScansHalfOpenRangesInOrderUntilTold) {
 
 TEST_P(StoreContract, AScanMayReadAndScanInside) {
   put_all({"a", "b", "c"});
-  crdt::Transaction& txn = store_->begin();
+  crdt::Transaction& txn = subject->begin();
   std::size_t seen = 0;
   txn.scan("", "", [&](BytesView key, BytesView) {
     EXPECT_TRUE(txn.get(key));
@@ -124,16 +124,16 @@ TEST_P(StoreContract, AScanMayReadAndScanInside) {
     return true;
   });
   EXPECT_EQ(seen, 6U);
-  store_->abort();
+  subject->abort();
 }
 
 TEST_P(StoreContract, FindsTheLastKeyOfARange) {
-  crdt::Transaction& empty = store_->begin();
+  crdt::Transaction& empty = subject->begin();
   EXPECT_EQ(empty.last_key("", ""), std::nullopt);
   EXPECT_EQ(empty.last_key("", "a"), std::nullopt);
-  store_->abort();
+  subject->abort();
   put_all({"l1", "l2", "l9", "m"});
-  crdt::Transaction& txn = store_->begin();
+  crdt::Transaction& txn = subject->begin();
   EXPECT_EQ(txn.last_key("l", "m"), "l9");
   EXPECT_EQ(txn.last_key("l", "l9"), "l2");
   EXPECT_EQ(txn.last_key("l3", "l9"), std::nullopt);
@@ -142,31 +142,31 @@ TEST_P(StoreContract, FindsTheLastKeyOfARange) {
   EXPECT_EQ(txn.last_key("n", ""), std::nullopt);
   txn.put("l95", "");
   EXPECT_EQ(txn.last_key("l", "m"), "l95");
-  store_->abort();
+  subject->abort();
 }
 
 TEST_P(StoreContract, TakesTheLongestKeysAndLongValues) {
   const Bytes key(511, 'k');
   const Bytes value(3'000'000, 'v');
-  store_->begin().put(key, value);
-  ASSERT_TRUE(store_->commit());
-  EXPECT_EQ(store_->begin().get(key), value);
-  store_->abort();
+  subject->begin().put(key, value);
+  ASSERT_TRUE(subject->commit());
+  EXPECT_EQ(subject->begin().get(key), value);
+  subject->abort();
 }
 
 TEST_P(StoreContract, KeysThatNoStoreTakesAreBugs) {
-  crdt::Transaction& txn = store_->begin();
+  crdt::Transaction& txn = subject->begin();
   EXPECT_DEATH(txn.put("", "v"), "CHECK");
   EXPECT_DEATH(txn.put(Bytes(512, 'k'), "v"), "CHECK");
   EXPECT_DEATH(txn.put(BytesView("\0muster", 7), "v"), "CHECK");
-  store_->abort();
+  subject->abort();
 }
 
 TEST_P(StoreContract, OneTransactionAtATime) {
-  store_->begin();
-  EXPECT_DEATH(store_->begin(), "CHECK");
-  store_->abort();
-  EXPECT_DEATH(store_->abort(), "CHECK");
+  subject->begin();
+  EXPECT_DEATH(subject->begin(), "CHECK");
+  subject->abort();
+  EXPECT_DEATH(subject->abort(), "CHECK");
 }
 
 // The same random work on both, compared after every step.

@@ -50,10 +50,10 @@ std::vector<std::string> complaints_of(ReplicaCluster& cluster,
     const std::string where = " on " + std::to_string(node);
     const StoreView& view = views[node];
     for (const std::string& task : acknowledged) {
-      if (!view.texts.contains(task)) complaints.push_back("lost " + task + where);
+      if (!view.texts.contains(task)) complaints.push_back(("lost " + task).append(where));
     }
     for (const auto& [text, count] : view.texts) {
-      if (count > 1) complaints.push_back("twice " + text + where);
+      if (count > 1) complaints.push_back(("twice " + text).append(where));
     }
     if (view.digest != first.digest) complaints.push_back("other digest" + where);
     if (view.documents != first.documents) complaints.push_back("other documents" + where);

@@ -89,21 +89,21 @@ node::ReplicaConfig config() {
 class DriverTest : public testing::Test {
  protected:
   void start() {
-    driver_ = std::make_unique<Driver>(store_, performer_, config(), crdt::Rng::Seed{1}, now_);
-    log_.clear();
+    driver = std::make_unique<Driver>(loud_store, performer, config(), crdt::Rng::Seed{1}, now);
+    call_log.clear();
   }
 
   // `/ir <text>` in a channel, signed.
   HttpRequest command(std::string text) {
     HttpRequest request;
-    request.exchange = ExchangeId{++exchanges_};
+    request.exchange = ExchangeId{++exchanges};
     request.method = "POST";
     request.target = "/slack/commands";
     request.content_type = "application/x-www-form-urlencoded";
     const std::string stamp = "1790000000";
     request.body =
         "team_id=T1&channel_id=C1&user_id=U1&user_name=ann&command=%2Fir&text=" + std::move(text) +
-        "&api_app_id=A1&trigger_id=t" + std::to_string(exchanges_);
+        "&api_app_id=A1&trigger_id=t" + std::to_string(exchanges);
     request.timestamps = {stamp};
     request.signatures = {slack::sign(config().signing_secret, 1790000000s, request.body)};
     return request;
@@ -111,7 +111,7 @@ class DriverTest : public testing::Test {
 
   HttpRequest status() {
     HttpRequest request;
-    request.exchange = ExchangeId{++exchanges_};
+    request.exchange = ExchangeId{++exchanges};
     request.listener = node::Listener::kAdmin;
     request.method = "GET";
     request.target = "/status";
@@ -119,27 +119,27 @@ class DriverTest : public testing::Test {
     return request;
   }
 
-  void submit(node::Event event) { ASSERT_TRUE(driver_->submit(std::move(event))); }
+  void submit(node::Event event) { ASSERT_TRUE(driver->submit(std::move(event))); }
 
   void pass(std::chrono::milliseconds time) {
-    now_.steady += time;
-    now_.wall += time;
+    now.steady += time;
+    now.wall += time;
   }
 
   // What a fresh command finds in the channel.
   std::string list() {
     submit(command("list"));
-    driver_->run_batch(now_);
-    return performer_.replies.back().body;
+    driver->run_batch(now);
+    return performer.replies.back().body;
   }
 
-  crdt::Now now_{crdt::Instant(100s), crdt::WallTime(1790000000s)};
-  std::vector<std::string> log_;
-  MemoryStore memory_;
-  LoudStore store_{memory_, log_};
-  LoudPerformer performer_{log_};
-  std::unique_ptr<Driver> driver_;
-  std::uint64_t exchanges_ = 0;
+  crdt::Now now{crdt::Instant(100s), crdt::WallTime(1790000000s)};
+  std::vector<std::string> call_log;
+  MemoryStore memory;
+  LoudStore loud_store{memory, call_log};
+  LoudPerformer performer{call_log};
+  std::unique_ptr<Driver> driver;
+  std::uint64_t exchanges = 0;
 };
 
 constexpr const char* kRefused = "cannot store changes";
@@ -148,11 +148,11 @@ constexpr const char* kRefused = "cannot store changes";
 TEST_F(DriverTest, WhereWorkBetweenCommitsFailsTheReplicaIsBuiltAnewFromWhatIsStored) {
   start();
   submit(command("add+one"));
-  store_.fail_ahead();
-  driver_->run_batch(now_);
-  EXPECT_THAT(log_, Contains("drop links"));
-  EXPECT_THAT(performer_.notices, Contains(HasSubstr("a damaged page")));
-  EXPECT_FALSE(driver_->read_only());
+  loud_store.fail_ahead();
+  driver->run_batch(now);
+  EXPECT_THAT(call_log, Contains("drop links"));
+  EXPECT_THAT(performer.notices, Contains(HasSubstr("a damaged page")));
+  EXPECT_FALSE(driver->read_only());
   EXPECT_THAT(list(), HasSubstr("one"));
 }
 
@@ -160,28 +160,28 @@ TEST_F(DriverTest, PerformsNothingBeforeTheCommit) {
   start();
   submit(command("add+one"));
   submit(status());
-  EXPECT_THAT(log_, IsEmpty());
-  driver_->run_batch(now_);
-  EXPECT_THAT(log_, ElementsAre("committed", "reply 2", "reply 1"));
-  EXPECT_EQ(memory_.commits(), 2U);  // The start, and the two requests together.
+  EXPECT_THAT(call_log, IsEmpty());
+  driver->run_batch(now);
+  EXPECT_THAT(call_log, ElementsAre("committed", "reply 2", "reply 1"));
+  EXPECT_EQ(memory.commits(), 2U);  // The start, and the two requests together.
 }
 
 TEST_F(DriverTest, NothingOfAFailedCommitIsPerformed) {
   for (const CommitFailure failure : {CommitFailure::kDiskFull, CommitFailure::kIo}) {
     start();
-    const auto before = memory_.contents();
-    memory_.fail_next_commit(failure);
+    const auto before = memory.contents();
+    memory.fail_next_commit(failure);
     submit(node::LinkOpened{{1}, ""});
     submit(command("add+lost"));
     submit(node::Wake{});
-    driver_->run_batch(now_);
-    EXPECT_EQ(log_[0], "commit failed");
-    EXPECT_THAT(log_, Not(Contains("send")));
-    EXPECT_THAT(log_, Not(Contains("dial")));
-    ASSERT_EQ(performer_.replies.size(), 1U);
-    EXPECT_THAT(performer_.replies[0].body, HasSubstr(kRefused));
-    for (const auto& [key, value] : before) EXPECT_EQ(memory_.contents().at(key), value);
-    performer_.replies.clear();
+    driver->run_batch(now);
+    EXPECT_EQ(call_log[0], "commit failed");
+    EXPECT_THAT(call_log, Not(Contains("send")));
+    EXPECT_THAT(call_log, Not(Contains("dial")));
+    ASSERT_EQ(performer.replies.size(), 1U);
+    EXPECT_THAT(performer.replies[0].body, HasSubstr(kRefused));
+    for (const auto& [key, value] : before) EXPECT_EQ(memory.contents().at(key), value);
+    performer.replies.clear();
   }
 }
 
@@ -189,140 +189,140 @@ TEST_F(DriverTest, DropsLinksAndOwedAnswersBeforeItAnswersAnythingAgain) {
   start();
   submit(status());
   submit(status());
-  driver_->run_batch(now_);
-  log_.clear();
-  memory_.fail_next_commit(CommitFailure::kDiskFull);
+  driver->run_batch(now);
+  call_log.clear();
+  memory.fail_next_commit(CommitFailure::kDiskFull);
   submit(status());
   submit(status());
-  driver_->run_batch(now_);
-  EXPECT_THAT(log_, ElementsAre("commit failed", "drop links", "drop exchanges below 3", "aborted",
-                                "aborted", "reply 3", "reply 4"));
+  driver->run_batch(now);
+  EXPECT_THAT(call_log, ElementsAre("commit failed", "drop links", "drop exchanges below 3",
+                                    "aborted", "aborted", "reply 3", "reply 4"));
 }
 
 TEST_F(DriverTest, AFullDiskAnswersReadsAndRefusesChangesUntilAWriteHolds) {
   start();
   submit(command("add+first"));
-  driver_->run_batch(now_);
-  memory_.set_disk_full(true);
+  driver->run_batch(now);
+  memory.set_disk_full(true);
   submit(command("add+second"));
-  driver_->run_batch(now_);
-  EXPECT_TRUE(driver_->read_only());
-  EXPECT_THAT(performer_.replies.back().body, HasSubstr(kRefused));
+  driver->run_batch(now);
+  EXPECT_TRUE(driver->read_only());
+  EXPECT_THAT(performer.replies.back().body, HasSubstr(kRefused));
   EXPECT_THAT(list(), AllOf(HasSubstr("first"), Not(HasSubstr("second"))));
 
   // Space returns, but nobody looks before it is time.
-  memory_.set_disk_full(false);
+  memory.set_disk_full(false);
   submit(command("add+third"));
-  driver_->run_batch(now_);
-  EXPECT_THAT(performer_.replies.back().body, HasSubstr(kRefused));
+  driver->run_batch(now);
+  EXPECT_THAT(performer.replies.back().body, HasSubstr(kRefused));
 
   pass(Driver::kProbeEvery);
-  ASSERT_TRUE(driver_->wake_at());
-  EXPECT_LE(*driver_->wake_at(), now_.steady);
+  ASSERT_TRUE(driver->wake_at());
+  EXPECT_LE(*driver->wake_at(), now.steady);
   submit(node::Wake{});
-  driver_->run_batch(now_);
-  EXPECT_FALSE(driver_->read_only());
+  driver->run_batch(now);
+  EXPECT_FALSE(driver->read_only());
   submit(command("add+fourth"));
-  driver_->run_batch(now_);
+  driver->run_batch(now);
   EXPECT_THAT(list(), AllOf(HasSubstr("first"), HasSubstr("fourth"), Not(HasSubstr("third"))));
 }
 
 TEST_F(DriverTest, ADiskThatStaysFullIsTriedAgainAndAgain) {
   start();
-  memory_.set_disk_full(true);
+  memory.set_disk_full(true);
   submit(command("add+lost"));
-  driver_->run_batch(now_);
+  driver->run_batch(now);
   for (int i = 0; i < 3; ++i) {
     pass(Driver::kProbeEvery);
     submit(node::Wake{});
-    driver_->run_batch(now_);
-    EXPECT_TRUE(driver_->read_only());
-    EXPECT_GT(*driver_->wake_at(), now_.steady);  // Not at once: that would be a busy loop.
+    driver->run_batch(now);
+    EXPECT_TRUE(driver->read_only());
+    EXPECT_GT(*driver->wake_at(), now.steady);  // Not at once: that would be a busy loop.
   }
 }
 
 TEST_F(DriverTest, AnIoErrorCostsOneBatch) {
   start();
-  memory_.fail_next_commit(CommitFailure::kIo);
+  memory.fail_next_commit(CommitFailure::kIo);
   submit(command("add+lost"));
-  driver_->run_batch(now_);
-  EXPECT_THAT(performer_.replies.back().body, HasSubstr(kRefused));
-  EXPECT_FALSE(driver_->read_only());
+  driver->run_batch(now);
+  EXPECT_THAT(performer.replies.back().body, HasSubstr(kRefused));
+  EXPECT_FALSE(driver->read_only());
   submit(command("add+kept"));
-  driver_->run_batch(now_);
+  driver->run_batch(now);
   EXPECT_THAT(list(), AllOf(HasSubstr("kept"), Not(HasSubstr("lost"))));
-  EXPECT_THAT(performer_.notices, Contains(HasSubstr("a commit failed")));
+  EXPECT_THAT(performer.notices, Contains(HasSubstr("a commit failed")));
 }
 
 TEST_F(DriverTest, AnIoErrorOnADiskThatIsAlsoFullEndsReadOnly) {
   start();
-  memory_.fail_next_commit(CommitFailure::kIo);
-  memory_.set_disk_full(true);
+  memory.fail_next_commit(CommitFailure::kIo);
+  memory.set_disk_full(true);
   submit(command("add+lost"));
-  driver_->run_batch(now_);
-  EXPECT_TRUE(driver_->read_only());
-  EXPECT_EQ(performer_.replies.size(), 1U);
+  driver->run_batch(now);
+  EXPECT_TRUE(driver->read_only());
+  EXPECT_EQ(performer.replies.size(), 1U);
 }
 
 // It came back to life with what it had failed to read.
 TEST_F(DriverTest, AnswersNothingFromWhatItMisreadWhileItStarted) {
   start();
   submit(command("add+first"));
-  driver_->run_batch(now_);
-  memory_.set_disk_full(true);
-  memory_.set_fail_reads(true);
+  driver->run_batch(now);
+  memory.set_disk_full(true);
+  memory.set_fail_reads(true);
   submit(command("add+second"));
-  driver_->run_batch(now_);
-  ASSERT_TRUE(driver_->read_only());
-  memory_.set_fail_reads(false);
+  driver->run_batch(now);
+  ASSERT_TRUE(driver->read_only());
+  memory.set_fail_reads(false);
   EXPECT_THAT(list(), HasSubstr("first"));
 }
 
 TEST_F(DriverTest, RestsWhereReadsGoOnFailing) {
   start();
-  memory_.set_disk_full(true);
-  memory_.set_fail_reads(true);
+  memory.set_disk_full(true);
+  memory.set_fail_reads(true);
   submit(command("add+first"));
-  driver_->run_batch(now_);
+  driver->run_batch(now);
   for (int i = 0; i < 3; ++i) {
     submit(node::Wake{});
-    driver_->run_batch(now_);
-    ASSERT_TRUE(driver_->wake_at());
-    EXPECT_GT(*driver_->wake_at(), now_.steady);
+    driver->run_batch(now);
+    ASSERT_TRUE(driver->wake_at());
+    EXPECT_GT(*driver->wake_at(), now.steady);
     pass(Driver::kProbeEvery);
   }
 }
 
 TEST_F(DriverTest, StartsOnAFullDiskAndServesReads) {
-  memory_.set_disk_full(true);
+  memory.set_disk_full(true);
   start();
-  EXPECT_TRUE(driver_->read_only());
-  EXPECT_THAT(performer_.notices, Contains(HasSubstr("changes are refused")));
+  EXPECT_TRUE(driver->read_only());
+  EXPECT_THAT(performer.notices, Contains(HasSubstr("changes are refused")));
   submit(status());
-  driver_->run_batch(now_);
-  EXPECT_EQ(performer_.replies.back().status, 200);
-  EXPECT_EQ(memory_.commits(), 0U);
+  driver->run_batch(now);
+  EXPECT_EQ(performer.replies.back().status, 200);
+  EXPECT_EQ(memory.commits(), 0U);
 }
 
 TEST_F(DriverTest, WhatWaitsForDeadLinksIsForgottenWithThem) {
   start();
-  memory_.fail_next_commit(CommitFailure::kDiskFull);
+  memory.fail_next_commit(CommitFailure::kDiskFull);
   for (std::size_t i = 0; i < Driver::kBatchEventsMax; ++i) submit(node::Wake{});
   submit(node::LinkBytes{{1}, "for a Replica that is gone"});
   submit(node::LinkClosed{{1}, "gone"});
-  driver_->run_batch(now_);
-  EXPECT_TRUE(driver_->idle());
+  driver->run_batch(now);
+  EXPECT_TRUE(driver->idle());
 }
 
 TEST_F(DriverTest, ARequestThatWaitsBehindAFailedBatchKeepsItsExchange) {
   start();
-  memory_.fail_next_commit(CommitFailure::kDiskFull);
+  memory.fail_next_commit(CommitFailure::kDiskFull);
   for (std::size_t i = 0; i < Driver::kBatchEventsMax; ++i) submit(node::Wake{});
   submit(status());
-  driver_->run_batch(now_);
-  EXPECT_THAT(log_, Contains("drop exchanges below 1"));
-  driver_->run_batch(now_);
-  EXPECT_EQ(log_.back(), "reply 1");
+  driver->run_batch(now);
+  EXPECT_THAT(call_log, Contains("drop exchanges below 1"));
+  driver->run_batch(now);
+  EXPECT_EQ(call_log.back(), "reply 1");
 }
 
 TEST_F(DriverTest, ADrainingNodeIsAliveAndServesButIsNotReadyAlsoAfterAFailedCommit) {
@@ -331,8 +331,8 @@ TEST_F(DriverTest, ADrainingNodeIsAliveAndServesButIsNotReadyAlsoAfterAFailedCom
     HttpRequest request = status();
     request.target = target;
     submit(request);
-    driver_->run_batch(now_);
-    return performer_.replies.back();
+    driver->run_batch(now);
+    return performer.replies.back();
   };
   EXPECT_EQ(ask("/readyz").status, 200);
   submit(node::Draining{});
@@ -340,23 +340,23 @@ TEST_F(DriverTest, ADrainingNodeIsAliveAndServesButIsNotReadyAlsoAfterAFailedCom
   EXPECT_EQ(ask("/readyz").body, "draining\n");
   EXPECT_EQ(ask("/healthz").status, 200);
   submit(command("add disk full"));
-  driver_->run_batch(now_);
+  driver->run_batch(now);
   EXPECT_THAT(list(), HasSubstr("disk full"));
-  memory_.fail_next_commit(CommitFailure::kIo);
+  memory.fail_next_commit(CommitFailure::kIo);
   submit(command("add lost"));
-  driver_->run_batch(now_);
+  driver->run_batch(now);
   EXPECT_EQ(ask("/readyz").body, "draining\n");
 }
 
 TEST_F(DriverTest, TakesNoMoreThanABatchAtOnce) {
   start();
   for (std::size_t i = 0; i <= Driver::kBatchEventsMax; ++i) submit(status());
-  driver_->run_batch(now_);
-  EXPECT_EQ(performer_.replies.size(), Driver::kBatchEventsMax);
-  EXPECT_FALSE(driver_->idle());
-  driver_->run_batch(now_);
-  EXPECT_EQ(performer_.replies.size(), Driver::kBatchEventsMax + 1);
-  EXPECT_TRUE(driver_->idle());
+  driver->run_batch(now);
+  EXPECT_EQ(performer.replies.size(), Driver::kBatchEventsMax);
+  EXPECT_FALSE(driver->idle());
+  driver->run_batch(now);
+  EXPECT_EQ(performer.replies.size(), Driver::kBatchEventsMax + 1);
+  EXPECT_TRUE(driver->idle());
 }
 
 TEST_F(DriverTest, WhatLinksBringIsCommittedALittleAtATime) {
@@ -366,39 +366,39 @@ TEST_F(DriverTest, WhatLinksBringIsCommittedALittleAtATime) {
   }
   submit(status());
   for (const std::size_t waiting : {3U, 1U, 0U}) {
-    driver_->run_batch(now_);
-    EXPECT_EQ(driver_->queued(), waiting);
+    driver->run_batch(now);
+    EXPECT_EQ(driver->queued(), waiting);
   }
-  EXPECT_EQ(performer_.replies.size(), 1U);
+  EXPECT_EQ(performer.replies.size(), 1U);
 }
 
 TEST_F(DriverTest, AFullQueueRefusesWorkButHearsWhatIsGone) {
   start();
   for (std::size_t i = 0; i < Driver::kQueueEventsMax; ++i) submit(node::Wake{});
-  EXPECT_FALSE(driver_->submit(status()));
-  EXPECT_FALSE(driver_->submit(node::LinkBytes{{1}, "x"}));
-  EXPECT_TRUE(driver_->submit(node::LinkClosed{{1}, "gone"}));
-  EXPECT_TRUE(driver_->submit(node::HttpGone{{1}}));
+  EXPECT_FALSE(driver->submit(status()));
+  EXPECT_FALSE(driver->submit(node::LinkBytes{{1}, "x"}));
+  EXPECT_TRUE(driver->submit(node::LinkClosed{{1}, "gone"}));
+  EXPECT_TRUE(driver->submit(node::HttpGone{{1}}));
 }
 
 TEST_F(DriverTest, DoesNothingWhenIdle) {
   start();
-  driver_->run_batch(now_);
-  EXPECT_THAT(log_, IsEmpty());
+  driver->run_batch(now);
+  EXPECT_THAT(call_log, IsEmpty());
 }
 
 TEST_F(DriverTest, AsksToBeWokenAtOnceAfterTheStart) {
   start();
-  ASSERT_TRUE(driver_->wake_at());
-  EXPECT_LE(*driver_->wake_at(), now_.steady);
+  ASSERT_TRUE(driver->wake_at());
+  EXPECT_LE(*driver->wake_at(), now.steady);
 }
 
 TEST_F(DriverTest, AnAcknowledgedChangeOutlivesACrash) {
   start();
   submit(command("add+kept"));
-  driver_->run_batch(now_);
-  driver_.reset();
-  memory_.crash();
+  driver->run_batch(now);
+  driver.reset();
+  memory.crash();
   start();
   EXPECT_THAT(list(), HasSubstr("kept"));
 }

@@ -37,51 +37,51 @@ Journal::Batch batch_of(BytesView key, std::size_t pages = 0) {
 class JournalTest : public testing::Test {
  protected:
   JournalTest() {
-    EXPECT_TRUE(journal_.begin_anew());
-    begin_ = journal_.begin();
+    EXPECT_TRUE(journal.begin_anew());
+    begin = journal.begin();
   }
 
   // One change of about that many pages; how many pages it took.
   std::uint64_t append(BytesView key, std::size_t pages = 0) {
-    const std::uint64_t before = journal_.end().seq;
-    EXPECT_TRUE(journal_.append(batch_of(key, pages)));
-    return journal_.end().seq - before;
+    const std::uint64_t before = journal.end().seq;
+    EXPECT_TRUE(journal.append(batch_of(key, pages)));
+    return journal.end().seq - before;
   }
 
   // What it appends before power goes: only the first `pages` of it reach the disk.
   void tear(BytesView key, std::size_t pages, std::size_t kept) {
-    const auto before = store_.contents();
-    const std::uint64_t first = journal_.end().seq;
+    const auto before = store.contents();
+    const std::uint64_t first = journal.end().seq;
     append(key, pages);
-    for (std::uint64_t seq = first + kept; seq < journal_.end().seq; ++seq) {
+    for (std::uint64_t seq = first + kept; seq < journal.end().seq; ++seq) {
       const auto page = before.find(key_of(seq));
       set(key_of(seq), page == before.end() ? std::nullopt : std::optional(page->second));
     }
   }
 
   void set(BytesView key, const std::optional<Bytes>& value) {
-    crdt::Transaction& txn = store_.begin();
+    crdt::Transaction& txn = store.begin();
     value ? txn.put(key, *value) : txn.erase(key);
-    EXPECT_TRUE(store_.commit());
+    EXPECT_TRUE(store.commit());
   }
 
   [[nodiscard]] Bytes key_of(std::uint64_t seq) const {
-    return storage_.key_of(seq % JournalRows::kPages);
+    return storage.key_of(seq % JournalRows::kPages);
   }
 
   // The keys of what a new process replays and goes on from; "damaged" where it finds an Error.
   std::vector<Bytes> replayed() {
     std::vector<Bytes> keys;
-    const auto read = journal_.replay(
-        begin_, [&](BytesView key, std::optional<BytesView>) { keys.emplace_back(key); });
+    const auto read = journal.replay(
+        begin, [&](BytesView key, std::optional<BytesView>) { keys.emplace_back(key); });
     if (!read) return {"damaged"};
     return keys;
   }
 
-  MemoryStore store_;
-  JournalRows storage_{store_};
-  Journal journal_{storage_};
-  Journal::Place begin_;
+  MemoryStore store;
+  JournalRows storage{store};
+  Journal journal{storage};
+  Journal::Place begin;
 };
 
 TEST_F(JournalTest, ReplaysPutsEmptyValuesAndErasesInTheirOrder) {
@@ -89,21 +89,21 @@ TEST_F(JournalTest, ReplaysPutsEmptyValuesAndErasesInTheirOrder) {
   const std::vector<Change> changes = {{"b", "1"}, {"a", ""}, {"c", std::nullopt}, {"b", "2"}};
   Journal::Batch batch;
   for (const auto& [key, value] : changes) batch.add(key, value);
-  ASSERT_TRUE(journal_.append(batch));
-  const Journal::Place end = journal_.end();
+  ASSERT_TRUE(journal.append(batch));
+  const Journal::Place end = journal.end();
   std::vector<Change> seen;
-  ASSERT_TRUE(journal_.replay(begin_, [&](BytesView key, std::optional<BytesView> value) {
+  ASSERT_TRUE(journal.replay(begin, [&](BytesView key, std::optional<BytesView> value) {
     seen.emplace_back(key, value);
   }));
   EXPECT_EQ(seen, changes);
-  EXPECT_EQ(journal_.end(), end);
+  EXPECT_EQ(journal.end(), end);
 }
 
 TEST_F(JournalTest, EveryBatchFillsPagesOfItsOwn) {
   EXPECT_EQ(append("small"), 1U);
   EXPECT_EQ(append("large", 3), 4U);
   EXPECT_EQ(batch_of("large", 3).pages(), 4U);
-  EXPECT_EQ(journal_.pages(), 5U);
+  EXPECT_EQ(journal.pages(), 5U);
   EXPECT_THAT(replayed(), ElementsAre("small", "large"));
 }
 
@@ -111,8 +111,8 @@ TEST_F(JournalTest, GoesRoundOverPagesThatWereTrimmed) {
   std::vector<Bytes> kept;
   for (int i = 0; i < 3'000; ++i) {
     if (i % 100 == 0) {
-      journal_.trim(journal_.end());
-      begin_ = journal_.end();
+      journal.trim(journal.end());
+      begin = journal.end();
       kept.clear();
     }
     kept.push_back(std::to_string(i));
@@ -120,14 +120,14 @@ TEST_F(JournalTest, GoesRoundOverPagesThatWereTrimmed) {
     if (i % 97 != 0) continue;
     ASSERT_EQ(replayed(), kept) << i;
   }
-  EXPECT_GT(journal_.end().seq, 4 * JournalRows::kPages);
+  EXPECT_GT(journal.end().seq, 4 * JournalRows::kPages);
 }
 
 TEST_F(JournalTest, AReplayBeginsAtThePlaceThatItIsGiven) {
   append("a", 2);
-  const Journal::Place behind_a = journal_.end();
+  const Journal::Place behind_a = journal.end();
   append("b");
-  begin_ = behind_a;
+  begin = behind_a;
   EXPECT_THAT(replayed(), ElementsAre("b"));
   append("c");
   EXPECT_THAT(replayed(), ElementsAre("b", "c"));
@@ -146,7 +146,7 @@ TEST_F(JournalTest, ABatchThatACrashCutShortIsDroppedAndItsPlaceTakenByTheNext) 
 // The first page of what was torn is there no more, those behind it are, and say the same numbers.
 TEST_F(JournalTest, WhatIsLeftOfATornBatchNeverContinuesAnother) {
   append("whole");
-  const std::uint64_t first = journal_.end().seq;
+  const std::uint64_t first = journal.end().seq;
   append("torn", 3);
   set(key_of(first), std::nullopt);
   ASSERT_THAT(replayed(), ElementsAre("whole"));
@@ -160,8 +160,8 @@ TEST_F(JournalTest, EveryFlippedBitBeforeTheLastBatchIsDamage) {
   append("a");
   append("b", 1);
   append("c");
-  for (std::uint64_t seq = begin_.seq; seq + 1 < journal_.end().seq; ++seq) {
-    const Bytes sound = store_.contents().at(key_of(seq));
+  for (std::uint64_t seq = begin.seq; seq + 1 < journal.end().seq; ++seq) {
+    const Bytes sound = store.contents().at(key_of(seq));
     for (std::size_t at = 0; at < sound.size(); at += 1 + at / 8) {
       Bytes flipped = sound;
       flipped[at] = static_cast<char>(flipped[at] ^ 1 << at % 8);
@@ -177,8 +177,8 @@ TEST_F(JournalTest, APageThatIsMissingBeforeAnotherBatchIsDamage) {
   append("a");
   append("b", 2);
   append("c");
-  for (std::uint64_t seq = begin_.seq; seq + 1 < journal_.end().seq; ++seq) {
-    const Bytes sound = store_.contents().at(key_of(seq));
+  for (std::uint64_t seq = begin.seq; seq + 1 < journal.end().seq; ++seq) {
+    const Bytes sound = store.contents().at(key_of(seq));
     set(key_of(seq), std::nullopt);
     EXPECT_THAT(replayed(), ElementsAre("damaged")) << seq;
     set(key_of(seq), sound);
@@ -188,9 +188,9 @@ TEST_F(JournalTest, APageThatIsMissingBeforeAnotherBatchIsDamage) {
 
 TEST_F(JournalTest, ANewOneHoldsNothingOfTheOneBefore) {
   append("a");
-  ASSERT_TRUE(journal_.begin_anew());
-  EXPECT_NE(journal_.begin().identity, begin_.identity);
-  begin_ = journal_.begin();
+  ASSERT_TRUE(journal.begin_anew());
+  EXPECT_NE(journal.begin().identity, begin.identity);
+  begin = journal.begin();
   EXPECT_THAT(replayed(), IsEmpty());
   append("b");
   EXPECT_THAT(replayed(), ElementsAre("b"));

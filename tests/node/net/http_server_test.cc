@@ -26,14 +26,14 @@ constexpr const char* kGet = "GET /a HTTP/1.1\r\nHost: x\r\n\r\n";
 
 class HttpServerTest : public testing::Test {
  protected:
-  ~HttpServerTest() override { loop_.stop(); }
+  void TearDown() override { loop.stop(); }
 
   void listen(HttpServer::Options options = {}) {
     options.address = "127.0.0.1:0";
-    loop_.on_loop([&] {
-      auto server = HttpServer::listen(loop_.io, options, loop_);
+    loop.on_loop([&] {
+      auto server = HttpServer::listen(loop.io, options, loop);
       ASSERT_TRUE(server) << server.error().message;
-      server_ = std::move(*server);
+      http_server = std::move(*server);
     });
   }
 
@@ -50,18 +50,18 @@ class HttpServerTest : public testing::Test {
     reply.content_type = "text/plain";
     reply.body = body;
     reply.streamed = streamed;
-    loop_.on_loop([&] { server_->reply(reply); });
+    loop.on_loop([&] { http_server->reply(reply); });
   }
 
   void part(ExchangeId exchange, const std::string& bytes, bool last = false) {
-    loop_.on_loop([&] { server_->part(StreamPart{exchange, bytes, last}); });
+    loop.on_loop([&] { http_server->part(StreamPart{exchange, bytes, last}); });
   }
 
-  HttpRequest request() { return loop_.next<HttpRequest>(); }
-  std::string address() const { return server_->address(); }
+  HttpRequest request() { return loop.next<HttpRequest>(); }
+  std::string address() const { return http_server->address(); }
 
-  IoLoop loop_;
-  std::unique_ptr<HttpServer> server_;
+  IoLoop loop;
+  std::unique_ptr<HttpServer> http_server;
 };
 
 TEST_F(HttpServerTest, HandsOnWhatAReplicaNeedsOfARequest) {
@@ -106,7 +106,7 @@ TEST_F(HttpServerTest, AnswersPipelinedRequestsInTheirOrderOneAtATime) {
   for (const char* target : {"/1", "/2", "/3"}) {
     const HttpRequest got = request();
     EXPECT_EQ(got.target, target);
-    EXPECT_EQ(loop_.waiting(), 0U);  // The next one is not even looked at.
+    EXPECT_EQ(loop.waiting(), 0U);  // The next one is not even looked at.
     answer(got.exchange, got.target);
   }
   for (const char* target : {"/1", "/2", "/3"}) {
@@ -124,7 +124,7 @@ TEST_F(HttpServerTest, RefusesATooLongBodyBeforeAnyOfItArrived) {
   EXPECT_THAT(got, StartsWith("HTTP/1.1 413 "));
   EXPECT_THAT(got, HasSubstr("Connection: close"));
   EXPECT_EQ(client.read_to_end(), "");
-  EXPECT_EQ(loop_.waiting(), 0U);
+  EXPECT_EQ(loop.waiting(), 0U);
 }
 
 TEST_F(HttpServerTest, TheRefusalArrivesThoughTheClientGoesOnSending) {
@@ -192,7 +192,7 @@ TEST_F(HttpServerTest, AnswersWhatIsNotHttpOnceAndCloses) {
       "GET /a b HTTP/1.1\r\nHost: x\r\n\r\n",
       "GET / HTTP/1.1\r\nNo colon\r\n\r\n",
       "GET / HTTP/1.1\nHost: x\n\n\r\n\r\n",
-      "\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03\r\n\r\n",  // TLS, where none is spoken.
+      std::string("\x16\x03\x01\x02\x00\x01\x00\x01\xfc\x03\x03\r\n\r\n", 15),  // TLS.
       "POST / HTTP/1.1\r\nContent-Length: x\r\n\r\n",
       "POST / HTTP/1.1\r\nContent-Length: 5\r\nContent-Length: 6\r\n\r\nhello!",
       "POST / HTTP/1.1\r\nContent-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
@@ -205,7 +205,7 @@ TEST_F(HttpServerTest, AnswersWhatIsNotHttpOnceAndCloses) {
     EXPECT_THAT(got, StartsWith("HTTP/1.1 400 Bad Request\r\n")) << bytes;
     EXPECT_EQ(got.find("HTTP/1.1 400", 1), std::string::npos) << bytes;
   }
-  EXPECT_EQ(loop_.waiting(), 0U);
+  EXPECT_EQ(loop.waiting(), 0U);
 }
 
 TEST_F(HttpServerTest, RefusesAHeadOverItsLimitInOneLineOrInMany) {
@@ -330,7 +330,7 @@ TEST_F(HttpServerTest, StreamsPartsAsTheyComeAndGoesOnWithTheNextRequest) {
   EXPECT_EQ(client.read_until("first\r\n"), "5\r\nfirst\r\n");
   part(exchange, "second, of 20 bytes.");
   EXPECT_EQ(client.read_until(".\r\n"), "14\r\nsecond, of 20 bytes.\r\n");
-  EXPECT_EQ(loop_.waiting(), 0U);
+  EXPECT_EQ(loop.waiting(), 0U);
   part(exchange, "", true);
   EXPECT_EQ(client.read_until("\r\n\r\n"), "0\r\n\r\n");
   answer(request().exchange, "whole");
@@ -357,7 +357,7 @@ TEST_F(HttpServerTest, SaysThatTheClientOfAStreamHasGone) {
   answer(exchange, "first", true);
   client.read_until("first");
   client.close();
-  EXPECT_EQ(loop_.next<HttpGone>().exchange, exchange);
+  EXPECT_EQ(loop.next<HttpGone>().exchange, exchange);
   part(exchange, "nobody hears this");  // Harmless.
 }
 
@@ -367,7 +367,7 @@ TEST_F(HttpServerTest, SaysThatTheClientOfAnUnansweredRequestHasGone) {
   client.send(kGet);
   const ExchangeId exchange = request().exchange;
   client.close();
-  EXPECT_EQ(loop_.next<HttpGone>().exchange, exchange);
+  EXPECT_EQ(loop.next<HttpGone>().exchange, exchange);
   answer(exchange, "nobody hears this");
 }
 
@@ -378,8 +378,8 @@ TEST_F(HttpServerTest, DropsAStreamWhoseClientDoesNotRead) {
   const ExchangeId exchange = request().exchange;
   answer(exchange, "first", true);
   // More than the sockets' buffers and the backlog together.
-  for (int i = 0; i < 64 && loop_.waiting() == 0; ++i) part(exchange, std::string(1 << 20, 'x'));
-  EXPECT_EQ(loop_.next<HttpGone>().exchange, exchange);
+  for (int i = 0; i < 64 && loop.waiting() == 0; ++i) part(exchange, std::string(1 << 20, 'x'));
+  EXPECT_EQ(loop.next<HttpGone>().exchange, exchange);
 }
 
 TEST_F(HttpServerTest, SendsALargeAnswerToASlowReaderWhole) {
@@ -414,7 +414,7 @@ TEST_F(HttpServerTest, TellsConnectionsOverTheLimitToTryAgain) {
 
 TEST_F(HttpServerTest, TellsARequestThatFindsTheQueueFullToTryAgain) {
   listen();
-  loop_.on_loop([&] { loop_.full = true; });
+  loop.on_loop([&] { loop.full = true; });
   RawClient client(address());
   client.send(kGet);
   EXPECT_THAT(client.read_to_end(), StartsWith("HTTP/1.1 503 "));
@@ -430,12 +430,12 @@ TEST_F(HttpServerTest, GivesUpExchangesThatNoReplicaWillAnswer) {
   stream.read_until("first\r\n");
   late.send(kGet);
   const ExchangeId kept = request().exchange;
-  loop_.on_loop([&] { server_->drop_exchanges(kept); });
+  loop.on_loop([&] { http_server->drop_exchanges(kept); });
   EXPECT_THAT(early.read_answer(), StartsWith("HTTP/1.1 503 "));
   EXPECT_EQ(stream.read_to_end(), "");  // Cut, not ended: there is no last chunk.
   answer(kept, "answered");
   EXPECT_THAT(late.read_answer(), EndsWith("answered"));
-  EXPECT_EQ(loop_.waiting(), 0U);  // No HttpGone.
+  EXPECT_EQ(loop.waiting(), 0U);  // No HttpGone.
 }
 
 TEST_F(HttpServerTest, AnswersWhatIsOpenBeforeItStops) {
@@ -450,10 +450,10 @@ TEST_F(HttpServerTest, AnswersWhatIsOpenBeforeItStops) {
   open.send(kGet);
   const ExchangeId exchange = request().exchange;
   std::promise<void> done;
-  loop_.on_loop([&] { server_->stop([&] { done.set_value(); }); });
+  loop.on_loop([&] { http_server->stop([&] { done.set_value(); }); });
   EXPECT_EQ(idle.read_to_end(), "");
   EXPECT_EQ(stream.read_to_end(), "0\r\n\r\n");
-  loop_.next<HttpGone>();
+  loop.next<HttpGone>();
   answer(exchange, "the last");
   const std::string got = open.read_to_end();
   EXPECT_THAT(got, HasSubstr("Connection: close\r\n"));
@@ -468,7 +468,7 @@ TEST_F(HttpServerTest, WhileItDrainsItTakesNewConnectionsAndEndsEachWithItsNextA
   kept.send(kGet);
   answer(request().exchange, "a");
   kept.read_answer();
-  loop_.on_loop([&] { server_->drain(); });
+  loop.on_loop([&] { http_server->drain(); });
   RawClient fresh(address());
   for (RawClient* client : {&kept, &fresh}) {
     client->send(kGet);
@@ -481,10 +481,10 @@ TEST_F(HttpServerTest, WhileItDrainsItTakesNewConnectionsAndEndsEachWithItsNextA
 
 TEST_F(HttpServerTest, SaysWhyItCannotListen) {
   listen();
-  loop_.on_loop([&] {
+  loop.on_loop([&] {
     HttpServer::Options options;
     options.address = address();
-    const auto second = HttpServer::listen(loop_.io, options, loop_);
+    const auto second = HttpServer::listen(loop.io, options, loop);
     ASSERT_FALSE(second);
     EXPECT_THAT(second.error().message, HasSubstr("cannot listen on " + address()));
   });

@@ -35,7 +35,7 @@ std::size_t length_in(const std::string& head) {
 
 class SlackClientTest : public testing::Test {
  protected:
-  ~SlackClientTest() override { loop_.stop(); }
+  void TearDown() override { loop.stop(); }
 
   void open(const std::string& url, const std::string& ca_file = "",
             std::chrono::milliseconds timeout = std::chrono::minutes(1),
@@ -47,27 +47,27 @@ class SlackClientTest : public testing::Test {
     options.ca_file = ca_file;
     options.timeout = timeout;
     auto client =
-        SlackClient::open(loop_.io, options, [this](ApiAnswer answer, std::string_view why_lost) {
-          loop_.note({node::Level::kWarning, {}, std::string(why_lost)});
-          EXPECT_TRUE(loop_.submit(std::move(answer)));
+        SlackClient::open(loop.io, options, [this](ApiAnswer answer, std::string_view why_lost) {
+          loop.note({node::Level::kWarning, {}, std::string(why_lost)});
+          EXPECT_TRUE(loop.submit(std::move(answer)));
         });
     ASSERT_TRUE(client) << client.error().message;
-    client_ = std::move(*client);
+    slack_client = std::move(*client);
   }
 
   void call(std::uint64_t id, std::string_view method = "chat.postMessage",
             std::string body = R"({"channel":"C1"})") {
-    loop_.on_loop([&] { client_->call({{id}, "T1", method, std::move(body)}); });
+    loop.on_loop([&] { slack_client->call({{id}, "T1", method, std::move(body)}); });
   }
 
   ApiAnswer ask(std::uint64_t id, std::string_view method = "chat.postMessage") {
     call(id, method);
-    return loop_.next<ApiAnswer>();
+    return loop.next<ApiAnswer>();
   }
 
   std::string why_lost() {
     std::string text;
-    loop_.on_loop([&] { text = loop_.notices.empty() ? "" : loop_.notices.back().text; });
+    loop.on_loop([&] { text = loop.notices.empty() ? "" : loop.notices.back().text; });
     return text;
   }
 
@@ -75,8 +75,8 @@ class SlackClientTest : public testing::Test {
     return "http://127.0.0.1:" + std::to_string(server.port()) + "/api/";
   }
 
-  tests::IoLoop loop_;
-  std::unique_ptr<SlackClient> client_;
+  tests::IoLoop loop;
+  std::unique_ptr<SlackClient> slack_client;
 };
 
 // Answers every request of every connection, and remembers them.
@@ -252,11 +252,12 @@ TEST_F(SlackClientTest, AnswersWhatFindsNoPlaceAsLost) {
       [](int socket, int) { static_cast<void>(tests::read_some(socket, 1 << 20)); });
   open(local(server));
   constexpr std::uint64_t kMost = SlackClient::kConnectionsMax + SlackClient::kWaitingMax;
-  loop_.on_loop([&] {
-    for (std::uint64_t id = 1; id <= kMost + 1; ++id) client_->call({{id}, "T1", "pins.add", "{}"});
-    EXPECT_EQ(client_->under_way(), kMost);
+  loop.on_loop([&] {
+    for (std::uint64_t id = 1; id <= kMost + 1; ++id)
+      slack_client->call({{id}, "T1", "pins.add", "{}"});
+    EXPECT_EQ(slack_client->under_way(), kMost);
   });
-  EXPECT_EQ(loop_.next<ApiAnswer>(), (ApiAnswer{{kMost + 1}, 0, {}, ""}));
+  EXPECT_EQ(loop.next<ApiAnswer>(), (ApiAnswer{{kMost + 1}, 0, {}, ""}));
 }
 
 }  // namespace

@@ -18,19 +18,19 @@ using testing::MatchesRegex;
 
 class LogTest : public testing::Test {
  protected:
-  LogTest() { config_.file = (folder_.path() / "log").string(); }
+  LogTest() { config.file = (folder.path() / "log").string(); }
 
   std::string text() const {
-    std::ifstream file(config_.file);
+    std::ifstream file(config.file);
     return {std::istreambuf_iterator<char>(file), {}};
   }
 
-  tests::TemporaryFolder folder_;
-  LogConfig config_;
+  tests::TemporaryFolder folder;
+  LogConfig config;
 };
 
 TEST_F(LogTest, WritesTimeLevelAndTheRequestsUuid) {
-  auto log = *Log::open(config_);
+  auto log = *Log::open(config);
   log->write({Level::kWarning, {0x0123456789abcdef, 0x8123456789abcdef}, "slow"});
   log->write(Level::kInfo, "plain");
   EXPECT_THAT(text(), MatchesRegex("....-..-..T..:..:..\\....Z warning "
@@ -39,8 +39,8 @@ TEST_F(LogTest, WritesTimeLevelAndTheRequestsUuid) {
 }
 
 TEST_F(LogTest, LeavesOutWhatIsBelowItsLevel) {
-  config_.level = Level::kWarning;
-  auto log = *Log::open(config_);
+  config.level = Level::kWarning;
+  auto log = *Log::open(config);
   log->write(Level::kInfo, "quiet");
   log->write(Level::kError, "loud");
   EXPECT_FALSE(log->writes(Level::kInfo));
@@ -50,7 +50,7 @@ TEST_F(LogTest, LeavesOutWhatIsBelowItsLevel) {
 }
 
 TEST_F(LogTest, AStrangersLineBreaksMakeNoNewLines) {
-  auto log = *Log::open(config_);
+  auto log = *Log::open(config);
   log->write(Level::kInfo, "bad name \"x\n2026-01-01 error all is lost\x1b[2J\"");
   const std::string all = text();
   EXPECT_EQ(std::count(all.begin(), all.end(), '\n'), 1);
@@ -58,12 +58,12 @@ TEST_F(LogTest, AStrangersLineBreaksMakeNoNewLines) {
 }
 
 TEST_F(LogTest, RotatesAndForgetsTheOldest) {
-  config_.rotate_bytes = 4096;
-  config_.rotate_files = 2;
-  auto log = *Log::open(config_);
+  config.rotate_bytes = 4096;
+  config.rotate_files = 2;
+  auto log = *Log::open(config);
   for (int i = 0; i < 500; ++i) log->write(Level::kInfo, "line " + std::to_string(i));
   std::size_t files = 0;
-  for (const auto& entry : std::filesystem::directory_iterator(folder_.path())) {
+  for (const auto& entry : std::filesystem::directory_iterator(folder.path())) {
     EXPECT_LE(entry.file_size(), 4096U + 100);
     ++files;
   }
@@ -72,8 +72,8 @@ TEST_F(LogTest, RotatesAndForgetsTheOldest) {
 }
 
 TEST_F(LogTest, SaysWhatToDoAboutAFileItCannotWrite) {
-  config_.file = "/proc/nowhere/log";
-  const auto log = Log::open(config_);
+  config.file = "/proc/nowhere/log";
+  const auto log = Log::open(config);
   ASSERT_FALSE(log);
   EXPECT_THAT(log.error().message, HasSubstr("set log.file"));
 }

@@ -94,7 +94,7 @@ TEST(LogHistory, TellsForHowLongARowHasBeenThere) {
 TEST(LogHistory, StaysSmallAndKeepsItsOldEnd) {
   node::LogHistory log;
   for (int second = 0; second < 100'000; ++second) {
-    log.take(Instant(std::chrono::seconds(second)), static_cast<std::uint64_t>(second + 1));
+    log.take(Instant(std::chrono::seconds(second)), static_cast<std::uint64_t>(second) + 1);
   }
   EXPECT_EQ(log.age_beyond(0, Instant(100'000s)), 100'000s);
   const auto recent = log.age_beyond(99'990, Instant(100'000s));

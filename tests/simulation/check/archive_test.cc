@@ -27,8 +27,8 @@ crdt::Horizon horizon_at(std::int64_t second) {
 class ArchiveTest : public testing::Test {
  protected:
   ArchiveTest() {
-    archive_.add_node(one_);
-    archive_.add_node(other_);
+    archive.add_node(one);
+    archive.add_node(other);
   }
 
   static crdt::Record record(crdt::WallTime made) {
@@ -43,48 +43,48 @@ class ArchiveTest : public testing::Test {
     return {{}, {{record.key, record.value}}};
   }
 
-  std::string property() { return verdict_.failure() ? verdict_.failure()->property : ""; }
+  std::string property() { return verdict.failure() ? verdict.failure()->property : ""; }
 
-  Scheduler scheduler_;
-  Coverage coverage_;
-  Verdict verdict_;
-  Archive archive_{scheduler_, coverage_, verdict_};
-  MemoryDisk one_;
-  MemoryDisk other_;
-  const crdt::Horizon none_;
-  const crdt::Horizon later_ = horizon_at(1'790'001'000);
+  Scheduler scheduler;
+  Coverage coverage;
+  Verdict verdict;
+  Archive archive{scheduler, coverage, verdict};
+  MemoryDisk one;
+  MemoryDisk other;
+  const crdt::Horizon none;
+  const crdt::Horizon later = horizon_at(1'790'001'000);
 };
 
 TEST_F(ArchiveTest, IsSilentWhereAllHadWhatIsForgotten) {
-  archive_.committed(one_, put(record(kOld)), none_, none_);
-  archive_.committed(other_, put(record(kOld)), none_, none_);
-  archive_.committed(one_, erased(record(kOld)), none_, later_);
+  archive.committed(one, put(record(kOld)), none, none);
+  archive.committed(other, put(record(kOld)), none, none);
+  archive.committed(one, erased(record(kOld)), none, later);
   EXPECT_EQ(property(), "");
-  EXPECT_EQ(archive_.with_forgotten({}).timeline.size(), 1u);
-  EXPECT_FALSE(archive_.lacking({}, later_));
+  EXPECT_EQ(archive.with_forgotten({}).timeline.size(), 1u);
+  EXPECT_FALSE(archive.lacking({}, later));
 }
 
 TEST_F(ArchiveTest, SeesThatSomethingYoungIsErased) {
-  archive_.committed(one_, put(record(kYoung)), none_, none_);
-  archive_.committed(other_, put(record(kYoung)), none_, none_);
-  archive_.committed(one_, erased(record(kYoung)), later_, later_);
+  archive.committed(one, put(record(kYoung)), none, none);
+  archive.committed(other, put(record(kYoung)), none, none);
+  archive.committed(one, erased(record(kYoung)), later, later);
   EXPECT_EQ(property(), "only what is below the horizon is forgotten");
 }
 
 TEST_F(ArchiveTest, SeesThatSomebodyNeverHadWhatIsForgotten) {
-  archive_.committed(one_, put(record(kOld)), none_, none_);
-  archive_.committed(one_, erased(record(kOld)), none_, later_);
+  archive.committed(one, put(record(kOld)), none, none);
+  archive.committed(one, erased(record(kOld)), none, later);
   EXPECT_EQ(property(), "nothing is forgotten that somebody never had");
 }
 
 TEST_F(ArchiveTest, SeesThatSomethingForgottenComesBack) {
-  archive_.committed(one_, put(record(kOld)), later_, later_);
+  archive.committed(one, put(record(kOld)), later, later);
   EXPECT_EQ(property(), "nothing that is forgotten comes back");
 }
 
 TEST_F(ArchiveTest, MissesWhatIsYoungAndGone) {
-  archive_.committed(one_, put(record(kYoung)), none_, none_);
-  EXPECT_TRUE(archive_.lacking({}, later_));
+  archive.committed(one, put(record(kYoung)), none, none);
+  EXPECT_TRUE(archive.lacking({}, later));
 }
 
 }  // namespace

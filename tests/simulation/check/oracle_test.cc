@@ -33,8 +33,8 @@ Command typed(std::uint64_t trigger, const std::string& text) {
 class OracleTest : public testing::Test {
  protected:
   OracleTest() {
-    for (std::size_t i = 0; i < plan_.commands.size(); ++i) {
-      promises_.push_back(oracle_.sent(i, 0, 0, kFirstSecond + 10 * static_cast<std::int64_t>(i)));
+    for (std::size_t i = 0; i < plan.commands.size(); ++i) {
+      promises.push_back(oracle.sent(i, 0, 0, kFirstSecond + 10 * static_cast<std::int64_t>(i)));
     }
     put(kA, 1, task() + "/core", "1a 1790000000");
     put(kA, 2, task() + "/text", "disk full");
@@ -56,7 +56,7 @@ class OracleTest : public testing::Test {
 
   void put(crdt::ReplicaId by, std::uint64_t counter, const std::string& path,
            const std::string& value) {
-    DocumentView& document = store_.documents[slack::fake::SlackWorkspace::document_key("C1")];
+    DocumentView& document = store.documents[slack::fake::SlackWorkspace::document_key("C1")];
     document.leaves[path].push_back({path, {by, counter}, {}, {}, value});
     document.context.advance(by, std::max(counter, document.context.of(by)));
   }
@@ -66,44 +66,44 @@ class OracleTest : public testing::Test {
                std::int64_t second = 0) {
     const crdt::WallTime at{std::chrono::seconds(kFirstSecond + second)};
     const crdt::Record told = node::timeline_record("channel/T1/C1", at, request(command), "entry");
-    store_.timeline[told.key] = told.value;
+    store.timeline[told.key] = told.value;
     const Detail detail{request(command), made.first, std::move(made.second)};
     const crdt::Record record =
-        node::request_record(made.first, ++events_, {"answer", slack::incident::encode(detail)});
-    store_.requests[record.key] = record.value;
+        node::request_record(made.first, ++events, {"answer", slack::incident::encode(detail)});
+    store.requests[record.key] = record.value;
   }
 
   void acknowledge(std::size_t command, const std::string& text) {
-    oracle_.answered(1s, command, 0, 0, promises_[command], R"({"text":")" + text + R"("})", kept_);
+    oracle.answered(1s, command, 0, 0, promises[command], R"({"text":")" + text + R"("})", kept);
   }
 
   std::string property() {
-    oracle_.check_store(1s, 0, store_, 2);
-    oracle_.check_converged(1s, store_, shown_, {});
-    return verdict_.failure() ? verdict_.failure()->property : "";
+    oracle.check_store(1s, 0, store, 2);
+    oracle.check_converged(1s, store, shown, {});
+    return verdict.failure() ? verdict.failure()->property : "";
   }
 
   // A bit of a stored value is turned in some store.
-  void turn_a_bit() { plan_.faults.push_back({FaultKind::kFlipStored, 1s, 1s, {0}}); }
+  void turn_a_bit() { plan.faults.push_back({FaultKind::kFlipStored, 1s, 1s, {0}}); }
 
-  Plan plan_{{},
-             {typed(1, "add disk full"), typed(2, "1 !red"), typed(3, "1 !green"),
-              typed(4, "1 <@U2> !red")},
-             {}};
-  Coverage coverage_;
-  Verdict verdict_;
-  Oracle oracle_{plan_, coverage_, verdict_};
-  std::vector<Oracle::Promise> promises_;
-  Oracle::Kept kept_;
-  Shown shown_;
-  StoreView store_;
-  std::uint64_t events_ = 0;
+  Plan plan{{},
+            {typed(1, "add disk full"), typed(2, "1 !red"), typed(3, "1 !green"),
+             typed(4, "1 <@U2> !red")},
+            {}};
+  Coverage coverage;
+  Verdict verdict;
+  Oracle oracle{plan, coverage, verdict};
+  std::vector<Oracle::Promise> promises;
+  Oracle::Kept kept;
+  Shown shown;
+  StoreView store;
+  std::uint64_t events = 0;
 };
 
 TEST_F(OracleTest, IsSilentWhereEverythingIsAsItWasAskedFor) {
   acknowledge(0, "Added *#1*");
   EXPECT_EQ(property(), "");
-  EXPECT_EQ(oracle_.acknowledged(), 1u);
+  EXPECT_EQ(oracle.acknowledged(), 1u);
 }
 
 TEST_F(OracleTest, MissesAnAcknowledgedChangeThatIsNotStored) {
@@ -117,9 +117,9 @@ TEST_F(OracleTest, ExcusesAChangeWhoseOnlyDiskWasLost) {
   const crdt::Record told = node::timeline_record(
       "channel/T1/C1", crdt::WallTime{std::chrono::seconds(kFirstSecond)}, request(1), "entry");
   lost.timeline[told.key] = told.value;
-  oracle_.lost(lost, {});
+  oracle.lost(lost, {});
   EXPECT_EQ(property(), "");
-  EXPECT_EQ(coverage_.count(Mark::kWipedWithUnsharedChanges), 1u);
+  EXPECT_EQ(coverage.count(Mark::kWipedWithUnsharedChanges), 1u);
 }
 
 TEST_F(OracleTest, SeesAValueThatCameBackAfterItWasReplaced) {
@@ -144,16 +144,16 @@ TEST_F(OracleTest, SeesAButtonThatChangedAStatusWhichItNeverShowed) {
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}}, 10);
   handled(2, {kA, {change(task() + "/status", 4, {{kA, 3}}, "green")}}, 20);
   put(kA, 4, task() + "/status", "green");
-  oracle_.pressed(1, {task().substr(2), {}});
+  oracle.pressed(1, {task().substr(2), {}});
   EXPECT_EQ(property(), "");
-  oracle_.pressed(2, {task().substr(2), {{kB, 7}}});
+  oracle.pressed(2, {task().substr(2), {{kB, 7}}});
   EXPECT_EQ(property(), "a button changes no status that it never showed");
 }
 
 TEST_F(OracleTest, SeesAButtonThatMeantAnotherTask) {
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}}, 10);
   put(kA, 3, task() + "/status", "red");
-  oracle_.pressed(1, {"other", {}});
+  oracle.pressed(1, {"other", {}});
   EXPECT_EQ(property(), "a button means the task that it stands beside");
 }
 
@@ -189,9 +189,9 @@ TEST_F(OracleTest, SeesARetryThatIsAnsweredOtherwise) {
 
 TEST_F(OracleTest, ExpectsNoSuchAnswerOfAStoreThatWasLost) {
   acknowledge(0, "Added *#1*");
-  oracle_.answered(1s, 0, 0, 1, promises_[0], R"({"text":"Added *#1* anew"})", kept_);
+  oracle.answered(1s, 0, 0, 1, promises[0], R"({"text":"Added *#1* anew"})", kept);
   EXPECT_EQ(property(), "");
-  oracle_.answered(1s, 0, 0, 1, promises_[0], R"({"text":"Added *#1* once more"})", kept_);
+  oracle.answered(1s, 0, 0, 1, promises[0], R"({"text":"Added *#1* once more"})", kept);
   EXPECT_EQ(property(), "a retry gets the answer that was given");
 }
 
@@ -219,7 +219,7 @@ TEST_F(OracleTest, SeesALateRequestThatReplacedALaterOne) {
 }
 
 TEST_F(OracleTest, SeesHalfATask) {
-  store_.documents[slack::fake::SlackWorkspace::document_key("C1")].leaves.erase(task() + "/core");
+  store.documents[slack::fake::SlackWorkspace::document_key("C1")].leaves.erase(task() + "/core");
   EXPECT_EQ(property(), "no half task");
 }
 
@@ -235,9 +235,9 @@ TEST_F(OracleTest, CountsAndForgivesAChangeOfTwoTasksThatShareANumber) {
     put(kA, counter, other + "/core", "2 a 0 1 U1");
     put(kA, counter + 1, other + "/text", "a text that replaced another");
   }
-  oracle_.check_store(1s, 0, store_, 2);
-  EXPECT_FALSE(verdict_.failure());
-  EXPECT_EQ(coverage_.count(Mark::kBareNumberMeantTwo), 1u);
+  oracle.check_store(1s, 0, store, 2);
+  EXPECT_FALSE(verdict.failure());
+  EXPECT_EQ(coverage.count(Mark::kBareNumberMeantTwo), 1u);
 }
 
 TEST_F(OracleTest, SeesTwoTimelineRecordsOfARequestThatWasSignedOnce) {
@@ -247,13 +247,13 @@ TEST_F(OracleTest, SeesTwoTimelineRecordsOfARequestThatWasSignedOnce) {
 
 TEST_F(OracleTest, SeesOneDotWithTwoMeanings) {
   EXPECT_EQ(property(), "");
-  DocumentView& document = store_.documents[slack::fake::SlackWorkspace::document_key("C1")];
+  DocumentView& document = store.documents[slack::fake::SlackWorkspace::document_key("C1")];
   document.leaves[task() + "/text"].front().value = "another";
   EXPECT_EQ(property(), "every dot is unique");
 }
 
 TEST_F(OracleTest, SeesAVectorWithMoreEntriesThanThereWereReplicas) {
-  DocumentView& document = store_.documents[slack::fake::SlackWorkspace::document_key("C1")];
+  DocumentView& document = store.documents[slack::fake::SlackWorkspace::document_key("C1")];
   document.context.advance(kB, 1);
   document.context.advance({3}, 1);
   EXPECT_EQ(property(), "a vector has at most an entry for each Replica");
@@ -261,7 +261,7 @@ TEST_F(OracleTest, SeesAVectorWithMoreEntriesThanThereWereReplicas) {
 
 TEST_F(OracleTest, SeesAPeerThatDeniesATaskItHasShown) {
   acknowledge(0, "Added *#1*");
-  promises_[1] = oracle_.sent(1, 0, 0, kFirstSecond);
+  promises[1] = oracle.sent(1, 0, 0, kFirstSecond);
   acknowledge(1, "There is no task #1 in this channel.");
   EXPECT_EQ(property(), "a peer shows again what it has shown");
 }
@@ -274,43 +274,43 @@ TEST_F(OracleTest, SeesAnOfferOfWhatWasTyped) {
 }
 
 TEST_F(OracleTest, SeesAnAnswerThatCameBeforeItWasStored) {
-  kept_.here = false;
+  kept.here = false;
   acknowledge(0, "Added *#1*");
   EXPECT_EQ(property(), "nothing is answered before it is stored");
 }
 
 TEST_F(OracleTest, SeesAPeerWithoutWhatEveryPeerIsSaidToHave) {
-  kept_.missing = 2;
+  kept.missing = 2;
   acknowledge(0, "Added *#1*");
   EXPECT_EQ(property(), "a change answered at once is on every peer");
 }
 
 TEST_F(OracleTest, SeesAChangeByANumberThatTwoTasksHave) {
-  promises_[1].asks = true;
+  promises[1].asks = true;
   acknowledge(1, "Changed #1");
   EXPECT_EQ(property(), "of two tasks with one number Muster asks which");
 }
 
 TEST_F(OracleTest, KnowsANumberThatTwoTasksWereShownUnder) {
   acknowledge(0, "Added *#1a*");
-  EXPECT_EQ(oracle_.shared_number(1), std::nullopt);
+  EXPECT_EQ(oracle.shared_number(1), std::nullopt);
   acknowledge(2, "Added *#1b*");
-  EXPECT_EQ(oracle_.shared_number(1), 1u);
-  EXPECT_EQ(oracle_.shared_number(0), std::nullopt);
+  EXPECT_EQ(oracle.shared_number(1), 1u);
+  EXPECT_EQ(oracle.shared_number(0), std::nullopt);
 }
 
 TEST_F(OracleTest, SeesTwoTasksUnderOneLabel) {
   put(kB, 1, "t/other/core", "1a 1790000000");
-  oracle_.check_store(1s, 0, store_, 2);
-  ASSERT_TRUE(verdict_.failure());
-  EXPECT_EQ(verdict_.failure()->property, "a label is one task's");
+  oracle.check_store(1s, 0, store, 2);
+  ASSERT_TRUE(verdict.failure());
+  EXPECT_EQ(verdict.failure()->property, "a label is one task's");
 }
 
 TEST_F(OracleTest, ExpectsNoUniqueLabelsWhereANumberWasForgotten) {
   put(kB, 1, "t/other/core", "1a 1790000000");
-  oracle_.lost({}, {});
-  oracle_.check_store(1s, 0, store_, 2);
-  EXPECT_FALSE(verdict_.failure());
+  oracle.lost({}, {});
+  oracle.check_store(1s, 0, store, 2);
+  EXPECT_FALSE(verdict.failure());
 }
 
 TEST_F(OracleTest, SeesAShownReferenceThatNamesNothing) {
@@ -319,7 +319,7 @@ TEST_F(OracleTest, SeesAShownReferenceThatNamesNothing) {
 }
 
 TEST_F(OracleTest, ExcusesOnlyWhatTheLostDiskHadAlone) {
-  oracle_.lost(store_, {outline(store_)});
+  oracle.lost(store, {outline(store)});
   put(kA, 3, task() + "/status", "red");  // Nobody asked for it.
   EXPECT_EQ(property(), "every value was asked for");
 }
@@ -327,20 +327,20 @@ TEST_F(OracleTest, ExcusesOnlyWhatTheLostDiskHadAlone) {
 TEST_F(OracleTest, ExcusesAValueWhoseRecordOnlyTheLostDiskHad) {
   put(kA, 3, task() + "/status", "red");
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
-  StoreView without_records = store_;
+  StoreView without_records = store;
   without_records.requests.clear();
-  oracle_.lost(store_, {outline(without_records)});
-  store_ = without_records;
+  oracle.lost(store, {outline(without_records)});
+  store = without_records;
   EXPECT_EQ(property(), "");
 }
 
 TEST_F(OracleTest, ExcusesAValueThatGaveWayToOneWhoseRecordOnlyTheLostDiskHad) {
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   put(kA, 4, task() + "/status", "green");
-  const StoreView without_record = store_;
+  const StoreView without_record = store;
   handled(2, {kA, {change(task() + "/status", 4, {{kA, 3}}, "green")}});
-  oracle_.lost(store_, {outline(without_record)});
-  store_ = without_record;
+  oracle.lost(store, {outline(without_record)});
+  store = without_record;
   EXPECT_EQ(property(), "");
 }
 
@@ -349,7 +349,7 @@ TEST_F(OracleTest, KnowsAValueThatWasWrittenAnewAsItsStoreWasHealed) {
   turn_a_bit();
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   put(kB, 1, task() + "/status", "red");
-  store_.documents.begin()->second.leaves.at(task() + "/status").back().stamp.request = request(1);
+  store.documents.begin()->second.leaves.at(task() + "/status").back().stamp.request = request(1);
   EXPECT_EQ(property(), "");
 }
 
@@ -357,59 +357,59 @@ TEST_F(OracleTest, SeesAValueThatNobodyAskedForWhereAStoreWasHealed) {
   turn_a_bit();
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   put(kB, 1, task() + "/status", "green");
-  store_.documents.begin()->second.leaves.at(task() + "/status").back().stamp.request = request(1);
+  store.documents.begin()->second.leaves.at(task() + "/status").back().stamp.request = request(1);
   EXPECT_EQ(property(), "every value was asked for");
 }
 
 TEST_F(OracleTest, SeesAValueThatIsGoneThoughTheHealedStoreKnowsOfIt) {
   turn_a_bit();
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
-  store_.documents.begin()->second.context.advance(kA, 3);
+  store.documents.begin()->second.context.advance(kA, 3);
   EXPECT_EQ(property(), "no change is lost unless a later one saw it");
 }
 
 // The first handling of a request was replaced; the second, of another peer, is a rival of what
 // replaced it.
 TEST_F(OracleTest, SeesALateRetryThatHidesWhatSawTheOriginal) {
-  static_cast<void>(oracle_.sent(1, 1, 0, kFirstSecond + 70));  // The retry, signed anew.
+  static_cast<void>(oracle.sent(1, 1, 0, kFirstSecond + 70));  // The retry, signed anew.
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   handled(1, {kB, {change(task() + "/status", 1, {}, "red", kB)}}, 70);
   handled(2, {kA, {change(task() + "/status", 4, {{kA, 3}}, "green")}});
   put(kB, 1, task() + "/status", "red");
   put(kA, 4, task() + "/status", "green");
-  crdt::Leaf& green = store_.documents.begin()->second.leaves.at(task() + "/status").back();
+  crdt::Leaf& green = store.documents.begin()->second.leaves.at(task() + "/status").back();
   green.stamp.request = request(2);
   const std::string key = slack::fake::SlackWorkspace::document_key("C1");
-  shown_[{key, task() + "/status"}] = {kA, 4};
+  shown[{key, task() + "/status"}] = {kA, 4};
   EXPECT_EQ(property(), "");
-  shown_[{key, task() + "/status"}] = {kB, 1};
+  shown[{key, task() + "/status"}] = {kB, 1};
   EXPECT_EQ(property(), "a late retry hides no change that saw the original");
 }
 
 // Somebody who had seen the original set the same again: nothing is hidden.
 TEST_F(OracleTest, ForgivesALateRetryOfWhatIsAskedForStill) {
-  static_cast<void>(oracle_.sent(1, 1, 0, kFirstSecond + 70));  // The retry, signed anew.
+  static_cast<void>(oracle.sent(1, 1, 0, kFirstSecond + 70));  // The retry, signed anew.
   handled(1, {kA, {change(task() + "/status", 3, {}, "red")}});
   handled(1, {kB, {change(task() + "/status", 1, {}, "red", kB)}}, 70);
   handled(3, {kA, {change(task() + "/status", 4, {{kA, 3}}, "red")}});
   put(kB, 1, task() + "/status", "red");
   put(kA, 4, task() + "/status", "red");
-  store_.documents.begin()->second.leaves.at(task() + "/status").back().stamp.request = request(3);
-  shown_[{slack::fake::SlackWorkspace::document_key("C1"), task() + "/status"}] = {kB, 1};
+  store.documents.begin()->second.leaves.at(task() + "/status").back().stamp.request = request(3);
+  shown[{slack::fake::SlackWorkspace::document_key("C1"), task() + "/status"}] = {kB, 1};
   EXPECT_EQ(property(), "");
 }
 
 TEST_F(OracleTest, SeesAPeerThatShowsFewerTasksThanBefore) {
   acknowledge(1, "*3 tasks* of 12");
-  promises_[1] = oracle_.sent(1, 0, 0, kFirstSecond);
+  promises[1] = oracle.sent(1, 0, 0, kFirstSecond);
   acknowledge(1, "*3 tasks* of 11");
   EXPECT_EQ(property(), "a peer shows again what it has shown");
 }
 
 TEST_F(OracleTest, ExpectsNothingOfAPeerWhoseStoreWasLost) {
   acknowledge(1, "*3 tasks* of 12");
-  promises_[1] = oracle_.sent(1, 0, 1, kFirstSecond);
-  oracle_.answered(1s, 1, 0, 1, promises_[1], "*0 tasks* of 0", kept_);
+  promises[1] = oracle.sent(1, 0, 1, kFirstSecond);
+  oracle.answered(1s, 1, 0, 1, promises[1], "*0 tasks* of 0", kept);
   EXPECT_EQ(property(), "");
 }
 

@@ -15,11 +15,11 @@ class ApiNetworkTest : public testing::Test {
   std::map<int, int> post(std::uint64_t count) {
     std::map<int, int> statuses;
     for (std::uint64_t i = 1; i <= count; ++i) {
-      const std::string channel = "C" + std::to_string(++channels_);
-      network_.call(0, 1, {{i}, "T1", "chat.postMessage", message_in(channel)},
-                    [&](const node::ApiAnswer& answer) { ++statuses[answer.status]; });
+      const std::string channel = "C" + std::to_string(++channels);
+      network.call(0, 1, {{i}, "T1", "chat.postMessage", message_in(channel)},
+                   [&](const node::ApiAnswer& answer) { ++statuses[answer.status]; });
     }
-    while (!scheduler_.idle()) scheduler_.step(scheduler_.now() + 1min);
+    while (!scheduler.idle()) scheduler.step(scheduler.now() + 1min);
     return statuses;
   }
 
@@ -27,49 +27,49 @@ class ApiNetworkTest : public testing::Test {
     return R"({"text":"x","channel":")" + channel + "\"}";
   }
 
-  Scheduler scheduler_;
-  Coverage coverage_;
-  ApiNetwork network_{Options{}, scheduler_, coverage_};
-  std::uint64_t channels_ = 0;
+  Scheduler scheduler;
+  Coverage coverage;
+  ApiNetwork network{Options{}, scheduler, coverage};
+  std::uint64_t channels = 0;
 };
 
 TEST_F(ApiNetworkTest, AnswersEveryCallOnce) {
   EXPECT_EQ(post(20), (std::map<int, int>{{200, 20}}));
-  EXPECT_EQ(network_.slack().posted().size(), 20u);
+  EXPECT_EQ(network.slack().posted().size(), 20u);
 }
 
 TEST_F(ApiNetworkTest, SomeCallsWithoutAnAnswerAreDoneAndSomeAreNot) {
-  network_.weather(0).lost_percent = 100;
+  network.weather(0).lost_percent = 100;
   EXPECT_EQ(post(40), (std::map<int, int>{{0, 40}}));
-  EXPECT_GT(network_.slack().posted().size(), 5u);
-  EXPECT_LT(network_.slack().posted().size(), 35u);
+  EXPECT_GT(network.slack().posted().size(), 5u);
+  EXPECT_LT(network.slack().posted().size(), 35u);
 }
 
 TEST_F(ApiNetworkTest, NothingIsDoneWhereSlackCannotBeReached) {
-  network_.weather(0).down = true;
+  network.weather(0).down = true;
   EXPECT_EQ(post(20), (std::map<int, int>{{0, 20}}));
-  EXPECT_TRUE(network_.slack().posted().empty());
-  network_.clear_weather();
+  EXPECT_TRUE(network.slack().posted().empty());
+  network.clear_weather();
   EXPECT_EQ(post(1), (std::map<int, int>{{200, 1}}));
 }
 
 TEST_F(ApiNetworkTest, FindsWhoDoesNotWaitAsSlackAsked) {
-  network_.weather(0).limited_percent = 100;
+  network.weather(0).limited_percent = 100;
   const auto call = [this](std::uint64_t mind) {
-    network_.call(0, mind, {{9}, "T1", "chat.postMessage", message_in("C1")}, [](const auto&) {});
-    while (!scheduler_.idle()) scheduler_.step(scheduler_.now() + 1min);
+    network.call(0, mind, {{9}, "T1", "chat.postMessage", message_in("C1")}, [](const auto&) {});
+    while (!scheduler.idle()) scheduler.step(scheduler.now() + 1min);
   };
   EXPECT_EQ(post(2), (std::map<int, int>{{429, 2}}));  // Each channel has a limit of its own.
-  EXPECT_FALSE(scheduler_.step(scheduler_.now() + 1min));
+  EXPECT_FALSE(scheduler.step(scheduler.now() + 1min));
   call(1);
   call(2);  // Started anew, it knows of nothing.
-  EXPECT_EQ(network_.impatient(), "");
+  EXPECT_EQ(network.impatient(), "");
   call(2);  // It may have been decided before the answer came.
-  EXPECT_EQ(network_.impatient(), "");
-  scheduler_.after(200ms, [] {});
-  scheduler_.step(scheduler_.now() + 1s);
+  EXPECT_EQ(network.impatient(), "");
+  scheduler.after(200ms, [] {});
+  scheduler.step(scheduler.now() + 1s);
   call(2);
-  EXPECT_THAT(network_.impatient(), testing::HasSubstr("a calls chat.postMessage in C1"));
+  EXPECT_THAT(network.impatient(), testing::HasSubstr("a calls chat.postMessage in C1"));
 }
 
 }  // namespace

@@ -41,7 +41,7 @@ class LmdbDiskTest : public testing::Test {
     node::WriteBehind::Limits limits;
     limits.waiting_bytes = 3'000;
     limits.journal_pages = 8;
-    return {std::filesystem::canonical(folder_.path()) / std::to_string(++made_), limits,
+    return {std::filesystem::canonical(folder.path()) / std::to_string(++made), limits,
             Dice(seed, "test")};
   }
 
@@ -69,8 +69,8 @@ class LmdbDiskTest : public testing::Test {
 
   static constexpr std::size_t kCommits = 8;
 
-  tests::TemporaryFolder folder_;
-  int made_ = 0;
+  tests::TemporaryFolder folder;
+  int made = 0;
 };
 
 TEST_F(LmdbDiskTest, HoldsAllOfAChangeOrNothingWhereverThePowerGoes) {
@@ -101,7 +101,7 @@ TEST_F(LmdbDiskTest, AFailedCommitLeavesItsBatchOrNothingAndTheNextOneHolds) {
       disk.fail_commits(1, remains);
       const auto failed = put(*store, state(1));
       ASSERT_FALSE(failed);
-      EXPECT_THAT(failed.error().message, testing::Not(testing::HasSubstr(folder_.path())));
+      EXPECT_THAT(failed.error().message, testing::Not(testing::HasSubstr(folder.path())));
       EXPECT_EQ(rows_of(*store), state(remains == Disk::Remains::kEverything ? 1 : 0));
       EXPECT_TRUE(put(*store, state(2)));
       EXPECT_EQ(rows_of(*store), state(2));
@@ -181,7 +181,7 @@ TEST_F(LmdbDiskTest, ADamagedOneCannotBeOpenedAndSaysSoWithoutNames) {
     FAIL() << "it was opened";
   } catch (const std::runtime_error& error) {
     EXPECT_THAT(error.what(), testing::HasSubstr("its folder"));
-    EXPECT_THAT(error.what(), testing::Not(testing::HasSubstr(folder_.path())));
+    EXPECT_THAT(error.what(), testing::Not(testing::HasSubstr(folder.path())));
   }
 }
 

@@ -25,20 +25,20 @@ constexpr std::size_t kSector = UnsyncedFiles::kSectorBytes;
 
 class UnsyncedFilesTest : public testing::Test, protected UnsyncedFiles::Rules {
  protected:
-  ~UnsyncedFilesTest() override {
-    for (const int descriptor : descriptors_) ::close(descriptor);
+  void TearDown() override {
+    for (const int descriptor : descriptors) ::close(descriptor);
   }
 
-  Fate on_write() override { return write_fate_; }
-  Fate on_sync() override { return sync_fate_; }
-  void on_synced() override { ++synced_; }
+  Fate on_write() override { return write_fate; }
+  Fate on_sync() override { return sync_fate; }
+  void on_synced() override { ++synced; }
   [[nodiscard]] std::uint64_t free_bytes() const override { return 10 << 20; }
 
   int open(const std::string& name, int flags = 0) {
-    const std::string path = folder_.path() / name;
-    descriptors_.push_back(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | flags, 0600));
-    EXPECT_GE(descriptors_.back(), 0);
-    return descriptors_.back();
+    const std::string path = scratch.path() / name;
+    descriptors.push_back(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | flags, 0600));
+    EXPECT_GE(descriptors.back(), 0);
+    return descriptors.back();
   }
 
   static void write(int file, char letter, std::size_t page, std::size_t pages = 1) {
@@ -48,21 +48,21 @@ class UnsyncedFilesTest : public testing::Test, protected UnsyncedFiles::Rules {
   }
 
   [[nodiscard]] std::string content(const std::string& name) const {
-    std::ifstream file(folder_.path() / name, std::ios::binary);
+    std::ifstream file(scratch.path() / name, std::ios::binary);
     return {std::istreambuf_iterator<char>(file), {}};
   }
 
   void lose_power(std::uint64_t seed = 1, bool lies_too = true) {
     Dice dice(seed, "test");
-    files_.lose_power(dice, lies_too);
+    files.lose_power(dice, lies_too);
   }
 
-  tests::TemporaryFolder folder_;
-  std::vector<int> descriptors_;
-  Fate write_fate_;
-  Fate sync_fate_;
-  int synced_ = 0;
-  UnsyncedFiles files_{std::filesystem::canonical(folder_.path()), *this};
+  tests::TemporaryFolder scratch;
+  std::vector<int> descriptors;
+  Fate write_fate;
+  Fate sync_fate;
+  int synced = 0;
+  UnsyncedFiles files{std::filesystem::canonical(scratch.path()), *this};
 };
 
 TEST_F(UnsyncedFilesTest, WhatWasSyncedStaysWhateverIsLeftOfTheRest) {
@@ -75,7 +75,7 @@ TEST_F(UnsyncedFilesTest, WhatWasSyncedStaysWhateverIsLeftOfTheRest) {
     EXPECT_EQ(content("data.mdb").substr(0, 2 * kPage), std::string(2 * kPage, 'a'));
     EXPECT_LE(content("data.mdb").size(), 6 * kPage);
     EXPECT_GE(content("data.mdb").size(), 4 * kPage);
-    std::filesystem::remove(folder_.path() / "data.mdb");
+    std::filesystem::remove(scratch.path() / "data.mdb");
   }
 }
 
@@ -100,7 +100,7 @@ TEST_F(UnsyncedFilesTest, OfWhatWasNotAllNothingABeginningAnyPagesOrHalfAPageIsL
       EXPECT_EQ(page.find('b', cut), std::string::npos);
     }
     shapes.insert(shape);
-    std::filesystem::remove(folder_.path() / "journal-1");
+    std::filesystem::remove(scratch.path() / "journal-1");
   }
   EXPECT_TRUE(shapes.contains("oooooo"));
   EXPECT_TRUE(shapes.contains("nnnnnn"));
@@ -121,7 +121,7 @@ TEST_F(UnsyncedFilesTest, ASyncOfOneFileIsNoneOfAnother) {
     left.insert(content("data.mdb").size());
     EXPECT_EQ(content("journal-1"), std::string(kPage, 'j'));
     for (const char* name : {"data.mdb", "journal-1"}) {
-      std::filesystem::remove(folder_.path() / name);
+      std::filesystem::remove(scratch.path() / name);
     }
   }
   EXPECT_THAT(left, testing::ElementsAre(0, kPage));
@@ -134,7 +134,7 @@ TEST_F(UnsyncedFilesTest, AWriteThatIsSyncedAtOnceLeavesTheOthersAsTheyAre) {
   const int at_once = open("data.mdb", O_DSYNC);
   write(file, 'b', 2);
   write(at_once, 'b', 0);
-  EXPECT_EQ(synced_, 2);
+  EXPECT_EQ(synced, 2);
   lose_power();
   EXPECT_EQ(content("data.mdb").substr(0, 2 * kPage),
             std::string(kPage, 'b') + std::string(kPage, 'a'));
@@ -145,12 +145,12 @@ TEST_F(UnsyncedFilesTest, ALyingDiskLosesItsLastSyncsInTheirOrderUnlessItTellsTh
   for (const bool repents : {true, false}) {
     write(file, 'a', 0, 2);
     ASSERT_EQ(::fdatasync(file), 0);
-    files_.set_lying(true, 50);
+    files.set_lying(true, 50);
     for (const char letter : {'b', 'c', 'd', 'e'}) {
       write(file, letter, 0);
       ASSERT_EQ(::fdatasync(file), 0);
     }
-    if (repents) files_.set_lying(false, 0);
+    if (repents) files.set_lying(false, 0);
     lose_power();
     EXPECT_EQ(content("data.mdb"),
               std::string(kPage, repents ? 'e' : 'c') + std::string(kPage, 'a'));
@@ -160,28 +160,28 @@ TEST_F(UnsyncedFilesTest, ALyingDiskLosesItsLastSyncsInTheirOrderUnlessItTellsTh
 TEST_F(UnsyncedFilesTest, WhatWasMadeOrRemovedWhileADiskLiesIsNotOnceItsSyncsAreTakenBack) {
   for (const bool repents : {true, false}) {
     write(open("journal-1"), 'a', 0);
-    ASSERT_EQ(::fsync(descriptors_.back()), 0);
-    files_.set_lying(true, 0);
+    ASSERT_EQ(::fsync(descriptors.back()), 0);
+    files.set_lying(true, 0);
     write(open("data.mdb.new"), 'b', 0);
-    ASSERT_EQ(::fsync(descriptors_.back()), 0);
-    std::filesystem::rename(folder_.path() / "data.mdb.new", folder_.path() / "data.mdb");
-    ASSERT_EQ(::unlink((folder_.path() / "journal-1").c_str()), 0);
-    if (repents) files_.set_lying(false, 0);
+    ASSERT_EQ(::fsync(descriptors.back()), 0);
+    std::filesystem::rename(scratch.path() / "data.mdb.new", scratch.path() / "data.mdb");
+    ASSERT_EQ(::unlink((scratch.path() / "journal-1").c_str()), 0);
+    if (repents) files.set_lying(false, 0);
     lose_power();
-    EXPECT_EQ(std::filesystem::exists(folder_.path() / "data.mdb"), repents);
-    EXPECT_EQ(std::filesystem::exists(folder_.path() / "journal-1"), !repents);
-    files_.set_lying(false, 0);
+    EXPECT_EQ(std::filesystem::exists(scratch.path() / "data.mdb"), repents);
+    EXPECT_EQ(std::filesystem::exists(scratch.path() / "journal-1"), !repents);
+    files.set_lying(false, 0);
   }
 }
 
 TEST_F(UnsyncedFilesTest, ACallThatFailsSaysWhyAndAWriteThatFailsMayHaveTakenPlace) {
   const int file = open("data.mdb");
   write(file, 'a', 0);
-  sync_fate_ = {EIO, false};
+  sync_fate = {EIO, false};
   EXPECT_EQ(::fdatasync(file), -1);
   EXPECT_EQ(errno, EIO);
   for (const bool happens : {false, true}) {
-    write_fate_ = {ENOSPC, happens};
+    write_fate = {ENOSPC, happens};
     EXPECT_EQ(::pwrite(file, "b", 1, 0), -1);
     EXPECT_EQ(errno, ENOSPC);
     EXPECT_EQ(content("data.mdb").front(), happens ? 'b' : 'a');
@@ -195,7 +195,7 @@ TEST_F(UnsyncedFilesTest, PiecesThatAreWrittenAtOnceAreOneWrite) {
   const std::array<iovec, 2> parts{{{first.data(), kPage}, {second.data(), kPage}}};
   ASSERT_EQ(::writev(file, parts.data(), 2), static_cast<ssize_t>(2 * kPage));
   EXPECT_EQ(content("data.mdb"), first + second);
-  files_.set_lying(true, 0);
+  files.set_lying(true, 0);
   ASSERT_EQ(::fdatasync(file), 0);
   lose_power();
   EXPECT_EQ(content("data.mdb"), "");
@@ -207,7 +207,7 @@ TEST_F(UnsyncedFilesTest, PagesThatWereLeftByChanceGoWithTheLiesBeforeThem) {
   write(file, 'x', 0, 2);
   ASSERT_EQ(::fdatasync(file), 0);
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-    files_.set_lying(true, 0);
+    files.set_lying(true, 0);
     write(file, 'a', 0);
     ASSERT_EQ(::fdatasync(file), 0);
     write(file, 'b', 1);
@@ -221,28 +221,28 @@ TEST_F(UnsyncedFilesTest, RoomThatIsAllocatedStays) {
   const int file = open("journal-1");
   ASSERT_EQ(::posix_fallocate(file, 0, 3 * kPage), 0);
   write(file, 'a', 1);
-  files_.set_lying(true, 0);
+  files.set_lying(true, 0);
   ASSERT_EQ(::fsync(file), 0);
   lose_power();
   EXPECT_EQ(content("journal-1"), std::string(3 * kPage, '\0'));
 }
 
 TEST_F(UnsyncedFilesTest, OtherFilesAreTheKernels) {
-  write_fate_ = {EIO, false};
+  write_fate = {EIO, false};
   const int file = open("lock.mdb");
   write(file, 'a', 0);
   EXPECT_EQ(::fsync(file), 0);
   EXPECT_EQ(content("lock.mdb"), std::string(kPage, 'a'));
   tests::TemporaryFolder elsewhere;
   const std::string path = elsewhere.path() / "data.mdb";
-  descriptors_.push_back(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
-  write(descriptors_.back(), 'a', 0);
-  EXPECT_EQ(::posix_fallocate(descriptors_.back(), 0, 2 * kPage), 0);
+  descriptors.push_back(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600));
+  write(descriptors.back(), 'a', 0);
+  EXPECT_EQ(::posix_fallocate(descriptors.back(), 0, 2 * kPage), 0);
 }
 
 TEST_F(UnsyncedFilesTest, TheFoldersDiskHasTheRoomThatItIsSaidToHave) {
   struct statvfs disk {};
-  const std::string folder = std::filesystem::canonical(folder_.path());
+  const std::string folder = std::filesystem::canonical(scratch.path());
   ASSERT_EQ(::statvfs(folder.c_str(), &disk), 0);
   EXPECT_EQ(disk.f_bavail * disk.f_frsize, std::uint64_t{10} << 20);
 }

@@ -21,8 +21,8 @@ using testing::Not;
 
 // The first of these that is here; empty where none is.
 std::string browser() {
-  for (const std::string path : {"/usr/bin/chromium", "/usr/bin/google-chrome"}) {
-    if (::access(path.c_str(), X_OK) == 0) return path;
+  for (const char* path : {"/usr/bin/chromium", "/usr/bin/google-chrome"}) {
+    if (::access(path, X_OK) == 0) return path;
   }
   return "";
 }
@@ -56,37 +56,37 @@ class DiagramBrowser : public testing::Test {
     if (browser().empty()) GTEST_SKIP() << "no browser here: apt-get install chromium";
     Options options;
     options.length = 1min;
-    plan_ = draw_plan(draw_options(options, true));
-    plan_.commands.front().text = "add <b>bold</b></script><script>document.title='owned'</script>";
+    plan = draw_plan(draw_options(options, true));
+    plan.commands.front().text = "add <b>bold</b></script><script>document.title='owned'</script>";
     RunSettings settings;
-    settings.diagram = &diagram_;
+    settings.diagram = &diagram;
     settings.wrap = tests::ForgetfulStore::wrap();
-    report_ = run(plan_, settings);
-    ASSERT_TRUE(report_.failure);
-    page_ = page_of(diagram_, plan_, report_);
+    report = run(plan, settings);
+    ASSERT_TRUE(report.failure);
+    drawn_page = page_of(diagram, plan, report);
   }
 
-  Plan plan_;
-  Diagram diagram_;
-  Report report_;
-  std::string page_;
+  Plan plan;
+  Diagram diagram;
+  Report report;
+  std::string drawn_page;
 };
 
 TEST_F(DiagramBrowser, ShowsThePathAndBothValuesAtTheFirstDivergence) {
-  const auto expected = first_divergence(diagram_);
+  const auto expected = first_divergence(diagram);
   ASSERT_TRUE(expected);
   const auto shown = [](const std::string& value) { return value.empty() ? "(nothing)" : value; };
-  const std::string dom = opened(page_, "#to-divergence");
+  const std::string dom = opened(drawn_page, "#to-divergence");
   EXPECT_EQ(text_of(dom, "difference-path"), expected->field);
   EXPECT_EQ(text_of(dom, "difference-left"), shown(expected->left_value));
   EXPECT_EQ(text_of(dom, "difference-right"), shown(expected->right_value));
   EXPECT_EQ(text_of(dom, "difference-left-name"), expected->left);
   EXPECT_THAT(text_of(dom, "what"), HasSubstr(to_text(expected->at)));
-  EXPECT_THAT(text_of(dom, "failure"), HasSubstr(report_.failure->property));
+  EXPECT_THAT(text_of(dom, "failure"), HasSubstr(report.failure->property));
 }
 
 TEST_F(DiagramBrowser, DrawsLanesMessagesMarksAndStripsOfTheWindow) {
-  const std::string dom = opened(page_, "#on");
+  const std::string dom = opened(drawn_page, "#on");
   EXPECT_THAT(dom, HasSubstr("node e</text>"));
   EXPECT_THAT(dom, HasSubstr("class=\"message"));
   EXPECT_THAT(dom, HasSubstr("class=\"mark asked\""));
@@ -96,20 +96,20 @@ TEST_F(DiagramBrowser, DrawsLanesMessagesMarksAndStripsOfTheWindow) {
 }
 
 TEST_F(DiagramBrowser, TellsOfTheMessageThatIsClickedWhatItBrought) {
-  const std::string dom = opened(page_, ".message");
+  const std::string dom = opened(drawn_page, ".message");
   EXPECT_THAT(text_of(dom, "what"), HasSubstr(" sends to "));
   EXPECT_THAT(text_of(dom, "detail"), HasSubstr(" octets, sealed on the link. Arrived 0:00."));
   EXPECT_THAT(text_of(dom, "detail"), HasSubstr("The receiver stored nothing"));
 }
 
 TEST_F(DiagramBrowser, TellsOfTheCommandThatIsClickedWhatWasTyped) {
-  const std::string dom = opened(page_, ".asked");
+  const std::string dom = opened(drawn_page, ".asked");
   EXPECT_THAT(text_of(dom, "what"), HasSubstr(" is asked"));
   EXPECT_THAT(text_of(dom, "detail"), HasSubstr("/ir add &lt;b&gt;bold"));
 }
 
 TEST_F(DiagramBrowser, ShowsWhatPeopleTypedAsText) {
-  const std::string dom = opened(page_, "#span");
+  const std::string dom = opened(drawn_page, "#span");
   EXPECT_THAT(dom, HasSubstr("add &lt;b&gt;bold&lt;/b&gt;&lt;/script&gt;"));
   EXPECT_THAT(dom, Not(HasSubstr("<title>owned")));
 }

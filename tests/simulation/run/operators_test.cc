@@ -62,7 +62,7 @@ TEST(Operators, RunAJoinAgainThatWasBrokenOff) {
 // Let in by one peer and removed at another before it hears of either.
 TEST(Operators, RemoveANodeWhoseJoinIsNotAnsweredYet) {
   for (int millisecond = 10; millisecond < 20; ++millisecond) {
-    for (const std::string removal : {"remove", "force-out"}) {
+    for (const std::string& removal : {std::string("remove"), std::string("force-out")}) {
       const Report report = run_lines(
           "0:01.000000 order invite about=t1 token= to=a,b\n"
           "0:03.000000 order join about=d token=t1 to=a,b\n"

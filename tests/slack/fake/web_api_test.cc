@@ -22,8 +22,8 @@ class SlackWebApiTest : public testing::Test {
  protected:
   WebReply reply(std::string_view method, const json& arguments, seconds later = seconds(0)) {
     slack::ApiBody body = slack::api_body(method, arguments.dump());
-    return api_.call(kApiNow + later, {std::string(method), "Bearer xoxb-1",
-                                       std::string(body.content_type), std::move(body.bytes)});
+    return api.call(kApiNow + later, {std::string(method), "Bearer xoxb-1",
+                                      std::string(body.content_type), std::move(body.bytes)});
   }
 
   json call(std::string_view method, const json& arguments, seconds later = seconds(0)) {
@@ -38,12 +38,12 @@ class SlackWebApiTest : public testing::Test {
     return {{"type", "section"}, {"text", {{"type", "mrkdwn"}, {"text", text}}}};
   }
 
-  SlackWebApi api_{"xoxb-1"};
+  SlackWebApi api{"xoxb-1"};
 };
 
 TEST_F(SlackWebApiTest, LetsInWhoeverShowsTheToken) {
-  EXPECT_THAT(api_.call(kApiNow, {"auth.test", "", "", ""}).body, HasSubstr("not_authed"));
-  EXPECT_THAT(api_.call(kApiNow, {"auth.test", "Bearer xoxb-2", "", ""}).body,
+  EXPECT_THAT(api.call(kApiNow, {"auth.test", "", "", ""}).body, HasSubstr("not_authed"));
+  EXPECT_THAT(api.call(kApiNow, {"auth.test", "Bearer xoxb-2", "", ""}).body,
               HasSubstr("invalid_auth"));
   EXPECT_EQ(call("auth.test", json::object())["team_id"], "T1");
 }
@@ -57,15 +57,15 @@ TEST_F(SlackWebApiTest, ShowsWhatWasPostedChangedAndPinned) {
             true);
   EXPECT_EQ(call("pins.add", {{"channel", "C1"}, {"timestamp", ts}})["ok"], true);
   EXPECT_EQ(call("pins.add", {{"channel", "C1"}, {"timestamp", ts}})["error"], "already_pinned");
-  ASSERT_EQ(api_.messages("C1").size(), 1u);
-  const slack::fake::ChannelMessage& board = api_.messages("C1").front();
+  ASSERT_EQ(api.messages("C1").size(), 1u);
+  const slack::fake::ChannelMessage& board = api.messages("C1").front();
   EXPECT_EQ(board.text, "second");
   EXPECT_THAT(board.blocks, HasSubstr("*second*"));
   EXPECT_TRUE(board.pinned);
   EXPECT_EQ(call("chat.delete", {{"channel", "C1"}, {"ts", ts}})["ok"], true);
   EXPECT_EQ(call("chat.delete", {{"channel", "C1"}, {"ts", ts}})["error"], "message_not_found");
-  EXPECT_TRUE(api_.messages("C1").empty());
-  EXPECT_EQ(api_.posted().size(), 1u);
+  EXPECT_TRUE(api.messages("C1").empty());
+  EXPECT_EQ(api.posted().size(), 1u);
 }
 
 TEST_F(SlackWebApiTest, KeepsWhatAnUpdateDoesNotName) {
@@ -75,8 +75,8 @@ TEST_F(SlackWebApiTest, KeepsWhatAnUpdateDoesNotName) {
                                                    {"metadata", metadata},
                                                    {"blocks", {section("one")}}})["ts"];
   call("chat.update", {{"channel", "C1"}, {"ts", ts}, {"text", "two"}});
-  EXPECT_THAT(api_.messages("C1").front().blocks, HasSubstr("one"));
-  EXPECT_EQ(json::parse(api_.messages("C1").front().metadata), metadata);
+  EXPECT_THAT(api.messages("C1").front().blocks, HasSubstr("one"));
+  EXPECT_EQ(json::parse(api.messages("C1").front().metadata), metadata);
 }
 
 TEST_F(SlackWebApiTest, RefusesWhatSlackWouldNotShow) {
@@ -99,13 +99,13 @@ TEST_F(SlackWebApiTest, RefusesWhatSlackWouldNotShow) {
             "invalid_metadata_format");
   EXPECT_EQ(call("chat.postMessage", {{"channel", "nowhere"}, {"text", "x"}})["error"],
             "channel_not_found");
-  api_.expel("C1");
+  api.expel("C1");
   EXPECT_EQ(refusal({{"text", "x"}}), "not_in_channel");
   EXPECT_EQ(call("chat.postMassage", {{"channel", "C2"}})["error"], "unknown_method");
 }
 
 TEST_F(SlackWebApiTest, TurnsTheHistoryPageByPageNewestFirst) {
-  for (int i = 1; i <= 5; ++i) api_.say(kApiNow, "C1", "U1", std::to_string(i));
+  for (int i = 1; i <= 5; ++i) api.say(kApiNow, "C1", "U1", std::to_string(i));
   call("chat.postEphemeral", {{"channel", "C1"}, {"user", "U1"}, {"text", "only you"}});
   json arguments{{"channel", "C1"}, {"limit", 2}};
   std::string seen;
@@ -131,8 +131,8 @@ TEST_F(SlackWebApiTest, TellsMetadataOnlyWhereAllIsAskedFor) {
 }
 
 TEST_F(SlackWebApiTest, ReadingMethodsUnderstandNoJson) {
-  const WebReply reply = api_.call(kApiNow, {"conversations.history", "Bearer xoxb-1",
-                                             "application/json", R"({"channel":"C1"})"});
+  const WebReply reply = api.call(kApiNow, {"conversations.history", "Bearer xoxb-1",
+                                            "application/json", R"({"channel":"C1"})"});
   EXPECT_THAT(reply.body, HasSubstr("invalid_arguments"));
 }
 

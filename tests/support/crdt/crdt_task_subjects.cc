@@ -84,7 +84,7 @@ void write_field(crdt::Edit& edit, ReferenceEvent& event, const std::string& id,
                  const std::string& field) {
   const std::string value = field + std::to_string(event.request());
   edit.write(crdt::field_path("t", id, field), value);
-  event.write("t/" + id + "/" + field, value);
+  event.write(("t/" + id).append("/").append(field), value);
 }
 
 void purge(crdt::Edit& edit, ReferenceEvent& event, const std::string& id) {

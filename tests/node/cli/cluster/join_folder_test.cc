@@ -17,7 +17,7 @@ namespace fs = std::filesystem;
 
 class JoinFolderTest : public testing::Test {
  protected:
-  [[nodiscard]] std::string dir() const { return (folder_.path() / "node").string(); }
+  [[nodiscard]] std::string dir() const { return (scratch.path() / "node").string(); }
   [[nodiscard]] bool has(const std::string& name) const { return fs::exists(dir() + "/" + name); }
   [[nodiscard]] node::cli::NodeFiles files(const gossip::PrivateKey& key) const {
     node::cli::NodeFiles files;
@@ -32,15 +32,15 @@ class JoinFolderTest : public testing::Test {
   }
   void leave_half_written() {
     JoinFolder folder(dir());
-    key_ = folder.open().value();
+    node_key = folder.open().value();
     folder.keep();
     for (const char* name : {"/cluster-secret", "/membership"}) {
       std::ofstream(dir() + name) << "half";
     }
   }
 
-  tests::TemporaryFolder folder_;
-  gossip::PrivateKey key_;
+  tests::TemporaryFolder scratch;
+  gossip::PrivateKey node_key;
 };
 
 TEST_F(JoinFolderTest, ThatNobodyHeardOfLeavesNothingBehind) {
@@ -51,7 +51,7 @@ TEST_F(JoinFolderTest, ThatNobodyHeardOfLeavesNothingBehind) {
   { EXPECT_TRUE(JoinFolder(dir()).open().has_value()); }
   EXPECT_TRUE(has("signing-secret"));
   EXPECT_FALSE(has("identity.key"));
-  std::ofstream(dir() + "/identity.key") << gossip::exposed_hex(key_) << "\n";
+  std::ofstream(dir() + "/identity.key") << gossip::exposed_hex(node_key) << "\n";
   { EXPECT_TRUE(JoinFolder(dir()).open().has_value()); }
   EXPECT_TRUE(has("identity.key"));
   EXPECT_FALSE(has("joining"));
@@ -62,7 +62,7 @@ TEST_F(JoinFolderTest, ThatWasInterruptedGoesOnWithTheSameKey) {
   JoinFolder again(dir());
   const auto key = again.open();
   ASSERT_TRUE(key.has_value()) << key.error().message;
-  EXPECT_EQ(*key, key_);
+  EXPECT_EQ(*key, node_key);
   again.keep();
   ASSERT_TRUE(again.finish(files(*key)).has_value());
   EXPECT_TRUE(has("config.json"));

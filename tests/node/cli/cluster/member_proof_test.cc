@@ -14,22 +14,22 @@ using tests::Admissions;
 class MemberProof : public testing::Test {
  protected:
   void say(const gossip::RosterEntry& entry) {
-    said_.push_back(crdt::to_hex(to_record(tests::kCluster, entry).value));
+    said.push_back(crdt::to_hex(to_record(tests::kCluster, entry).value));
   }
 
   [[nodiscard]] crdt::Result<gossip::Member> proven(const std::string& name) const {
-    return node::cli::read_member_proof(said_, tests::kCluster,
-                                        {gossip::verify_key_of(ours_.operator_seed)},
+    return node::cli::read_member_proof(said, tests::kCluster,
+                                        {gossip::verify_key_of(ours.operator_seed)},
                                         gossip::public_key_of(tests::identity(name)));
   }
 
-  const Admissions ours_{};
-  nlohmann::json said_ = nlohmann::json::array();
+  const Admissions ours{};
+  nlohmann::json said = nlohmann::json::array();
 };
 
 TEST_F(MemberProof, AMemberIsWhoAnOperatorsTokenLetInWithItsNextVersion) {
-  say(ours_.founder());
-  say(ours_.joined("b", 7));
+  say(ours.founder());
+  say(ours.joined("b", 7));
   const auto member = proven("b");
   ASSERT_TRUE(member);
   EXPECT_EQ(member->name, "b");
@@ -37,8 +37,8 @@ TEST_F(MemberProof, AMemberIsWhoAnOperatorsTokenLetInWithItsNextVersion) {
 }
 
 TEST_F(MemberProof, AKeyThatAHostilePeerNamesIsNotSigned) {
-  say(ours_.founder());
-  say(ours_.self("x", 1));
+  say(ours.founder());
+  say(ours.self("x", 1));
   EXPECT_THAT(proven("x").error().message, HasSubstr("nothing was signed"));
 }
 
@@ -50,7 +50,7 @@ TEST_F(MemberProof, NorIsOneThatAnotherOperatorLetIn) {
 }
 
 TEST_F(MemberProof, AnAnswerThatHoldsNoEntriesProvesNothing) {
-  said_ = {7, "zz", "", nullptr};
+  said = {7, "zz", "", nullptr};
   EXPECT_FALSE(proven("a"));
 }
 

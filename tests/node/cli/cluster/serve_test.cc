@@ -107,17 +107,17 @@ class Command {
 class ServeTest : public testing::Test {
  protected:
   // What `muster init` makes, on free ports, and a signing secret.
-  ServeTest() : dir_((folder_.path() / "a").string()) {
-    Command init({"init", "--name", "a", "--cluster", "test", "--dir", dir_,   //
+  ServeTest() : dir((folder.path() / "a").string()) {
+    Command init({"init", "--name", "a", "--cluster", "test", "--dir", dir,    //
                   "--listen", "127.0.0.1:0", "--slack-listen", "127.0.0.1:0",  //
                   "--admin-listen", "127.0.0.1:0"});
     EXPECT_EQ(init.finish(), 0) << init.output;
-    init_output_ = init.output;
-    std::ofstream(dir_ + "/signing-secret") << "secret\n";
-    ::chmod((dir_ + "/signing-secret").c_str(), 0600);
+    init_output = init.output;
+    std::ofstream(dir + "/signing-secret") << "secret\n";
+    ::chmod((dir + "/signing-secret").c_str(), 0600);
   }
 
-  std::string config() const { return dir_ + "/config.json"; }
+  std::string config() const { return dir + "/config.json"; }
   std::vector<std::string> serve() const { return {"serve", "--config", config()}; }
 
   void edit(const char* pointer, const json& value) const {
@@ -134,31 +134,31 @@ class ServeTest : public testing::Test {
     return output.substr(from, output.find_first_of(" \n", from) - from);
   }
 
-  tests::TemporaryFolder folder_;
-  std::string dir_;
-  std::string init_output_;
+  tests::TemporaryFolder folder;
+  std::string dir;
+  std::string init_output;
 };
 
 TEST_F(ServeTest, InitMakesWhatServeNeedsAndSaysWhatIsNext) {
-  std::ifstream key(dir_ + "/identity.key");
+  std::ifstream key(dir + "/identity.key");
   std::string hex;
   key >> hex;
   const auto identity = gossip::private_key_from_hex(hex);
   ASSERT_TRUE(identity);
-  EXPECT_THAT(init_output_, AllOf(HasSubstr(gossip::to_hex(gossip::public_key_of(*identity))),
-                                  HasSubstr("signing-secret"), HasSubstr("muster serve")));
-  EXPECT_EQ(init_output_.find(hex), std::string::npos);  // The secret half stays in its file.
+  EXPECT_THAT(init_output, AllOf(HasSubstr(gossip::to_hex(gossip::public_key_of(*identity))),
+                                 HasSubstr("signing-secret"), HasSubstr("muster serve")));
+  EXPECT_EQ(init_output.find(hex), std::string::npos);  // The secret half stays in its file.
   struct stat info {};
-  ASSERT_EQ(::stat((dir_ + "/identity.key").c_str(), &info), 0);
+  ASSERT_EQ(::stat((dir + "/identity.key").c_str(), &info), 0);
   EXPECT_EQ(info.st_mode & 0777, 0600U);
 }
 
 TEST_F(ServeTest, InitNeverOverwrites) {
-  const auto before = fs::last_write_time(dir_ + "/identity.key");
-  Command again({"init", "--name", "a", "--cluster", "test", "--dir", dir_});
+  const auto before = fs::last_write_time(dir + "/identity.key");
+  Command again({"init", "--name", "a", "--cluster", "test", "--dir", dir});
   EXPECT_EQ(again.finish(), 2);
   EXPECT_THAT(again.output, AllOf(HasSubstr("is there already"), HasSubstr("--dir")));
-  EXPECT_EQ(fs::last_write_time(dir_ + "/identity.key"), before);
+  EXPECT_EQ(fs::last_write_time(dir + "/identity.key"), before);
 }
 
 TEST_F(ServeTest, ServesUntilItIsToldToStop) {
@@ -251,8 +251,8 @@ TEST_F(ServeTest, AStoreThatIsOpenIsOneSentenceAndWorthAnotherStart) {
 }
 
 TEST_F(ServeTest, ADamagedStoreIsOneSentenceAndExitCode2) {
-  fs::create_directories(dir_ + "/store");
-  std::ofstream(dir_ + "/store/data.mdb") << std::string(10'000, 'x');
+  fs::create_directories(dir + "/store");
+  std::ofstream(dir + "/store/data.mdb") << std::string(10'000, 'x');
   Command node(serve());
   EXPECT_EQ(node.finish(), 2);
   EXPECT_THAT(node.output, AllOf(HasSubstr("is no usable store"), HasSubstr("restore a backup")));
@@ -265,11 +265,11 @@ TEST_F(ServeTest, AStoreThatLostItsDataButNotItsJournalIsOneSentenceAndExitCode2
   ASSERT_TRUE(first.read_until("listening slack=") && first.read_until("\n"));
   first.signal(SIGINT);
   ASSERT_EQ(first.finish(), 0);
-  fs::remove(dir_ + "/store/data.mdb");
+  fs::remove(dir + "/store/data.mdb");
   Command second(serve());
   EXPECT_EQ(second.finish(), 2);
   EXPECT_THAT(second.output, AllOf(HasSubstr("data.mdb is missing"), HasSubstr("put it back")));
-  EXPECT_FALSE(fs::exists(dir_ + "/store/data.mdb"));
+  EXPECT_FALSE(fs::exists(dir + "/store/data.mdb"));
 }
 
 TEST_F(ServeTest, AnAddressInUseIsOneSentenceAndWorthAnotherStart) {
@@ -286,7 +286,7 @@ TEST_F(ServeTest, APeerIsReachedByItsFolderByItsConfigurationOrByItsAddress) {
   Command node(serve());
   ASSERT_TRUE(node.read_until("listening slack=") && node.read_until("\n")) << node.output;
   const std::string admin = address_in(node.output, "admin");
-  const std::string store = dir_ + "/store";
+  const std::string store = dir + "/store";
   const std::vector<std::vector<std::string>> ways = {
       {"--data", store},
       {"--config", config()},
@@ -303,8 +303,8 @@ TEST_F(ServeTest, APeerIsReachedByItsFolderByItsConfigurationOrByItsAddress) {
 TEST_F(ServeTest, AWrongTokenIsRefusedInOneSentence) {
   Command node(serve());
   ASSERT_TRUE(node.read_until("listening slack=") && node.read_until("\n")) << node.output;
-  std::ofstream(dir_ + "/guessed") << "operator.guessed\n";
-  Command status({"status", "--data", dir_ + "/store", "--token-file", dir_ + "/guessed"});
+  std::ofstream(dir + "/guessed") << "operator.guessed\n";
+  Command status({"status", "--data", dir + "/store", "--token-file", dir + "/guessed"});
   EXPECT_EQ(status.finish(), 1);
   EXPECT_THAT(status.output, HasSubstr("does not know this token"));
   Command bare({"status", "--address", address_in(node.output, "admin")});

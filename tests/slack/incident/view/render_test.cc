@@ -181,7 +181,7 @@ TEST(RenderLimits, HoldsAgainstTheLongestTextsNamesAndConflicts) {
   std::string text;  // Of ids, which grow when they are shown, and of entities.
   for (int i = 0; i < 100; ++i) text += "@U012AB3CD ";
   text += std::string(1890, '&');
-  for (int i = 0; i < 30; ++i) a.type("add " + text + std::to_string(i) + people);
+  for (int i = 0; i < 30; ++i) a.type(("add " + text).append(std::to_string(i)).append(people));
   sync(a, b);
   for (int i = 1; i <= 30; ++i) {
     const std::string number = std::to_string(i);

@@ -10,14 +10,14 @@ namespace {
 
 using State = AnswerReader::State;
 
-const std::string kPlain =
+const std::string kPlainAnswer =
     "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\ncontent-length: 2\r\n\r\n{}";
 const std::string kChunks =
     "HTTP/1.1 200 OK\r\nTransfer-Encoding: "
     "chunked\r\n\r\n5\r\nhello\r\na;x=1\r\n0123456789\r\n0\r\n\r\n";
 
 TEST(BenchAnswer, IsDoneWithItsLastOctetWhereverItIsCut) {
-  for (const std::string& whole : {kPlain, kChunks}) {
+  for (const std::string& whole : {kPlainAnswer, kChunks}) {
     for (std::size_t cut = 1; cut < whole.size(); ++cut) {
       AnswerReader reader;
       ASSERT_EQ(reader.put(whole.substr(0, cut)), State::kMore) << cut;
@@ -40,10 +40,10 @@ TEST(BenchAnswer, ReadsOneAnswerAfterTheOther) {
 TEST(BenchAnswer, SkipsInterimAnswers) {
   AnswerReader reader;
   EXPECT_EQ(reader.put("HTTP/1.1 100 Continue\r\n\r\n"), State::kMore);
-  EXPECT_EQ(reader.put(kPlain), State::kDone);
+  EXPECT_EQ(reader.put(kPlainAnswer), State::kDone);
   EXPECT_EQ(reader.status(), 200);
   AnswerReader at_once;
-  EXPECT_EQ(at_once.put("HTTP/1.1 100 Continue\r\n\r\n" + kPlain), State::kDone);
+  EXPECT_EQ(at_once.put("HTTP/1.1 100 Continue\r\n\r\n" + kPlainAnswer), State::kDone);
   EXPECT_EQ(at_once.status(), 200);
 }
 
@@ -54,7 +54,7 @@ TEST(BenchAnswer, KnowsWhenTheServerWillCloseTheConnection) {
       State::kDone);
   EXPECT_TRUE(reader.closes());
   reader.reset();
-  EXPECT_EQ(reader.put(kPlain), State::kDone);
+  EXPECT_EQ(reader.put(kPlainAnswer), State::kDone);
   EXPECT_FALSE(reader.closes());
 }
 
@@ -66,7 +66,7 @@ TEST(BenchAnswer, WhatCannotBeAnAnswerIsBrokenAndSaysWhy) {
       "HTTP/1.1 200 OK\r\nContent-Length: 99999999999\r\n\r\n",
       "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\n\r\nuntil the connection closes",
       "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nnot a size\r\n",
-      kPlain + "and more",
+      kPlainAnswer + "and more",
       kChunks + "and more",
       "HTTP/1.1 200 OK\r\nX: " + std::string(AnswerReader::kAnswerBytesMax, 'x'),
   };

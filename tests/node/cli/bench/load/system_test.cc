@@ -31,11 +31,11 @@ class BenchFolder : public testing::Test {
   BenchFolder() {
     std::string path = testing::TempDir() + "bench-XXXXXX";
     EXPECT_NE(::mkdtemp(path.data()), nullptr);
-    folder_ = path;
+    folder = path;
   }
-  ~BenchFolder() override { std::filesystem::remove_all(folder_); }
+  void TearDown() override { std::filesystem::remove_all(folder); }
 
-  std::filesystem::path folder_;
+  std::filesystem::path folder;
 };
 
 TEST(BenchSystem, AnonymousMemoryComesFromItsOwnLine) {
@@ -81,32 +81,32 @@ TEST(BenchSystem, AProcessThatIsNotThereIsAnError) {
 }
 
 TEST_F(BenchFolder, AFolderThatIsNotThereIsAnError) {
-  EXPECT_FALSE(fdatasync_per_second(folder_ / "none", milliseconds(1)).has_value());
+  EXPECT_FALSE(fdatasync_per_second(folder / "none", milliseconds(1)).has_value());
 }
 
 TEST_F(BenchFolder, FdatasyncIsCountedAndLeavesNoFileBehind) {
-  const auto rate = fdatasync_per_second(folder_, milliseconds(1));
+  const auto rate = fdatasync_per_second(folder, milliseconds(1));
   ASSERT_TRUE(rate.has_value()) << rate.error().message;
   EXPECT_GT(*rate, 0);
-  EXPECT_TRUE(std::filesystem::is_empty(folder_));
+  EXPECT_TRUE(std::filesystem::is_empty(folder));
 }
 
 TEST_F(BenchFolder, ADiskIsWatchedForOneSyncAtLeast) {
-  const auto watch = DiskWatch::start(folder_);
+  const auto watch = DiskWatch::start(folder);
   ASSERT_TRUE(watch.has_value()) << watch.error().message;
   EXPECT_GT((*watch)->end().value().count(), 0);
-  EXPECT_FALSE(DiskWatch::start(folder_ / "none").has_value());
+  EXPECT_FALSE(DiskWatch::start(folder / "none").has_value());
 }
 
 TEST_F(BenchFolder, ABareStoreCommitsOnceForEachBatch) {
   const Workload workload({Workload::Kind::kIncidents, 4, 4, "/ir"});
   const auto recording = record_writes(workload, 40);
   ASSERT_TRUE(recording.has_value()) << recording.error().message;
-  const auto rate = raw_commit_rate(folder_, *recording, 16, std::chrono::minutes(1));
+  const auto rate = raw_commit_rate(folder, *recording, 16, std::chrono::minutes(1));
   ASSERT_TRUE(rate.has_value()) << rate.error().message;
   EXPECT_GT(rate->writes_per_second, 0);
   EXPECT_GT(rate->cpu_us_per_write, 0);
-  EXPECT_EQ(commits_of(folder_), 4U) << "one for the filled channels, and three of 16, 16 and 8";
+  EXPECT_EQ(commits_of(folder), 4U) << "one for the filled channels, and three of 16, 16 and 8";
 }
 
 TEST(BenchFigures, TheJsonHasTheKeysThatScriptsRead) {
