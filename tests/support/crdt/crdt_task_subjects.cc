@@ -84,13 +84,13 @@ void write_field(crdt::Edit& edit, ReferenceEvent& event, const std::string& id,
                  const std::string& field) {
   const std::string value = field + std::to_string(event.request());
   edit.write(crdt::field_path("t", id, field), value);
-  event.write(("t/" + id).append("/").append(field), value);
+  event.write("t/" + id + "/" + field, value);
 }
 
 void purge(crdt::Edit& edit, ReferenceEvent& event, const std::string& id) {
   crdt::purge_entity(edit, "t", id);
   for (const std::string& field : kFields) {
-    const std::string path = "t/" + id + "/" + field;
+    const std::string path = ("t/" + id + "/").append(field);
     if (!event.document().live_at(path, event.before()).empty()) event.remove(path);
   }
 }
