@@ -182,8 +182,10 @@ std::size_t Traffic::told_alone(std::size_t index) const {
 
 // Slack shows no answer to a press: what did not happen must be said apart.
 void Traffic::watch_word(std::size_t index, NodeIndex node, std::size_t told) {
-  const auto& faults = plan_.options.faults;
-  if (std::any_of(faults.begin(), faults.end(), is_about_slack)) return;
+  const auto may_interfere = [&](const Fault& fault) {
+    return is_about_slack(fault.kind) && fault.at <= scheduler_.now() + kToldWithin;
+  };
+  if (std::any_of(plan_.faults.begin(), plan_.faults.end(), may_interfere)) return;
   ++words_due_;
   scheduler_.after(kToldWithin, [this, index, node, told] {
     // What would have to wait for its turn is not said at all.
