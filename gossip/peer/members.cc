@@ -96,6 +96,15 @@ bool Peer::on_duty(std::string_view key, const Requirement& required) const {
   return owner_of(key, qualified(std::move(fit), membership_.features(), required)) == self;
 }
 
+bool Peer::has_substitute() const {
+  return std::ranges::any_of(membership_.members(), [&](const auto& entry) {
+    const FeatureVersions& theirs = membership_.features().of(entry.first);
+    const auto runs = [&](const auto& own) { return version_of(theirs, own.first) >= own.second; };
+    return entry.second.state == Liveness::kAlive && entry.second.ready &&
+           std::ranges::all_of(config_.features, runs);
+  });
+}
+
 bool Peer::all_support(std::string_view feature, std::uint16_t version) const {
   return std::all_of(targets_.begin(), targets_.end(), [&](const auto& entry) {
     return version_of(membership_.features().of(member_of(entry.first)), feature) >= version;

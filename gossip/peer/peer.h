@@ -173,6 +173,8 @@ class Peer {
   [[nodiscard]] bool on_duty(std::string_view key, const Requirement& required = {}) const;
   // Whether every other member, alive or not, is known to run at least this version of `feature`.
   [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
+  // Whether another ready member could own all the work that this one can.
+  [[nodiscard]] bool has_substitute() const;
   // Whether it takes duties at all. True, until told otherwise.
   void set_willing(bool willing) { willing_ = willing; }
 

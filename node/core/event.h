@@ -104,6 +104,7 @@ struct ApiAnswer {
   int status = 0;  // HTTP's; 0: none came (refused, reset, timed out), so Slack may have done it.
   std::chrono::seconds retry_after{0};  // The header; 0 where there was none.
   crdt::Bytes body;
+  bool unsent = false;  // With status 0: the call certainly did not reach Slack.
 
   bool operator==(const ApiAnswer&) const = default;
 };

@@ -50,7 +50,8 @@ void SlackClient::call(ApiCall call) {
   request.body = std::move(body.bytes);
   request.timeout = timeout_;
   web_.send(std::move(request), [this, id = call.call](WebResult result) {
-    if (!result) return on_answer_({id}, result.error().message);
+    if (!result)
+      return on_answer_({.call = id, .unsent = result.error().unsent()}, result.error().message);
     on_answer_({id, result->status, retry_after_of(*result), std::move(result->body)}, {});
   });
 }

@@ -75,6 +75,8 @@ struct WebFailure {
 
   Kind kind = Kind::kInvalid;
   std::string message;  // Never contains the request's path, headers, token or body.
+
+  [[nodiscard]] bool unsent() const { return kind <= Kind::kUnreachable; }
 };
 
 using WebResult = boost::system::result<HttpAnswer, WebFailure>;

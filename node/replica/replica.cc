@@ -84,10 +84,7 @@ class Replica::Impl {
     retention_.tick(now);
   }
 
-  void on(const Now&, const Draining&) {
-    core_.config.draining = true;
-    if (core_.peer) core_.peer->set_willing(false);
-  }
+  void on(const Now&, const Draining&) { core_.config.draining = true; }
 
   void on(const Now&, const SystemFacts& facts) { reporter_.set_system(facts); }
 
@@ -100,6 +97,7 @@ class Replica::Impl {
       if (core_.why_unfit().empty()) {
         for (const auto& host : features_) keep_earliest(wake_at, host->tick(now));
       }
+      core_.peer->set_willing(!core_.config.draining && !calls_.steps_aside(now.steady));
       core_.peer->batch_end(now.steady);
     }
     held_.release(now.steady);

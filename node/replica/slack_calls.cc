@@ -5,6 +5,15 @@
 #include "slack/outbound/backoff.h"
 
 namespace node {
+namespace {
+
+constexpr int kFailuresToStepAside = 3;
+// Long enough for peers that stepped aside earlier to see that none is left, and to return.
+constexpr std::chrono::seconds kAsideMin{1};
+// Each return of a peer that still fails delays work by a few seconds.
+constexpr std::chrono::minutes kAsideMax{10};
+
+}  // namespace
 
 slack::ClusterView cluster_view(const ReplicaCore& core) {
   if (!core.peer) return {.letter = core.letter()};
@@ -43,13 +52,20 @@ void SlackCalls::complete(const crdt::Now& now, const ApiAnswer& answer) {
   const auto entry = in_flight_.extract(answer.call);
   if (!entry) return;
   const auto& [target, on_result] = entry.mapped();
-  const slack::ApiOutcome outcome = slack::read_answer(answer.status, answer.body);
-  const bool unknown = outcome.verdict == ApiVerdict::kUnknown;
-  track_outage(now.steady, {target.installation, target.method}, unknown && answer.status != 200);
-  if (target.token.empty() && !unknown) {
-    track_outage(now.steady, {target.installation, {}}, outcome.verdict == ApiVerdict::kNoAccess);
+  const auto outcome = answer.unsent ? slack::ApiOutcome{ApiVerdict::kUnsent, "not sent"}
+                                     : slack::read_answer(answer.status, answer.body);
+  const bool unanswered = answer.unsent || outcome.verdict == ApiVerdict::kUnknown;
+  const bool bad_transport = unanswered && answer.status != 200;
+  const bool bad_token = target.token.empty() && outcome.verdict == ApiVerdict::kNoAccess;
+  track_outage(now.steady, {target.installation, target.method}, target.channel, bad_transport);
+  if (target.token.empty() && !unanswered) {
+    track_outage(now.steady, {target.installation, {}}, {}, bad_token);
   }
-  if (unknown) {
+  failures_in_a_row_ = bad_transport || bad_token ? failures_in_a_row_ + 1 : 0;
+  if (failures_in_a_row_ >= kFailuresToStepAside && core_.peer->reach().linked > 0) {
+    aside_since_ = now.steady;
+  }
+  if (unanswered) {
     ++unanswered_;
   } else if (outcome.verdict == ApiVerdict::kRateLimited) {
     ++rate_limited_;
@@ -61,15 +77,25 @@ void SlackCalls::complete(const crdt::Now& now, const ApiAnswer& answer) {
   if (on_result) on_result(now, {answer.call.value}, outcome);
 }
 
-void SlackCalls::track_outage(crdt::Instant now, const OutageKey& key, bool failed) {
+void SlackCalls::track_outage(crdt::Instant now, const OutageKey& key, const std::string& channel,
+                              bool failed) {
   constexpr std::chrono::seconds kProbeIntervalMax{30};  // Bounds the delay after Slack recovers.
   if (!failed) {
     outages_.erase(key);
     return;
   }
-  Outage& outage = outages_[key];
-  if (outage.failures > 0 && outage.until > now) return;  // Concurrent calls count as one failure.
+  Outage& outage = outages_.try_emplace(key, Outage{.first_channel = channel}).first->second;
+  if (outage.failures == 0 && !channel.empty() && channel == outage.first_channel) return;
+  if (outage.until > now) return;  // Concurrent calls count as one failure.
   outage.until = now + slack::backoff(++outage.failures, kProbeIntervalMax);
+}
+
+bool SlackCalls::steps_aside(crdt::Instant now) {
+  if (aside_since_ && now >= *aside_since_ + kAsideMin &&
+      (now >= *aside_since_ + kAsideMax || !core_.peer->has_substitute())) {
+    aside_since_.reset();
+  }
+  return aside_since_.has_value();
 }
 
 void SlackCalls::add_to(Status& status) const {

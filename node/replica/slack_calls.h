@@ -1,7 +1,8 @@
 // Sends the Web API calls of all features through one rate limiter, and routes their results.
 //
-// A rate limit or a transport failure delays one method of one installation. An invalid bot token
-// delays all calls that use it. Every other error is left to the caller.
+// A rate limit, or transport failures in more than one channel, delay one method of one
+// installation. An invalid bot token delays all calls that use it. Other errors are left to the
+// caller.
 #pragma once
 
 #include <cstdint>
@@ -36,6 +37,10 @@ class SlackCalls {
   // Ignores answers to unknown calls.
   void complete(const crdt::Now& now, const ApiAnswer& answer);
 
+  // Whether this peer should leave owned work to others because its own calls keep failing, for
+  // example through a broken proxy or with an outdated token. Call it once per batch.
+  [[nodiscard]] bool steps_aside(crdt::Instant now);
+
   void add_to(Status& status) const;
 
  private:
@@ -46,20 +51,24 @@ class SlackCalls {
 
   struct Outage {
     int failures = 0;
-    crdt::Instant until;
+    crdt::Instant until = crdt::Instant::min();
+    std::string first_channel;  // Failures in this channel alone are not an outage.
   };
 
   // An installation and a method. An empty method stands for the installation's bot token.
   using OutageKey = std::pair<std::string, std::string_view>;
 
   [[nodiscard]] bool enabled() const { return core_.config.slack_calls && !core_.read_only(); }
-  void track_outage(crdt::Instant now, const OutageKey& key, bool failed);
+  void track_outage(crdt::Instant now, const OutageKey& key, const std::string& channel,
+                    bool failed);
 
   ReplicaCore& core_;
   std::uint64_t next_id_;
   std::map<ApiCallId, InFlight> in_flight_;
   slack::RateBudget budget_;
   std::map<OutageKey, Outage> outages_;
+  int failures_in_a_row_ = 0;  // Of the transport or the bot token.
+  std::optional<crdt::Instant> aside_since_;
   std::uint64_t sent_ = 0;
   std::uint64_t rate_limited_ = 0;
   std::uint64_t unanswered_ = 0;

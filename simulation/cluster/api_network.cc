@@ -129,7 +129,7 @@ void ApiNetwork::arrive(const node::ApiCall& call, Fate fate, Duration back,
       reply = perform(call);
   }
   scheduler_.after(back, [on_answer, id = call.call, reply = std::move(reply)]() mutable {
-    on_answer({id, reply.status, reply.retry_after, std::move(reply.body)});
+    on_answer({id, reply.status, reply.retry_after, std::move(reply.body), reply.status == 0});
   });
 }
 

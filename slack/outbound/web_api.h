@@ -49,6 +49,7 @@ struct MessageText {
 enum class ApiVerdict {
   kDone,          // The call succeeded, or its result was already in place.
   kUnknown,       // No response, or a server error. Slack may have executed the call.
+  kUnsent,        // The call did not reach Slack.
   kRateLimited,   // Not executed. Retry after the stated delay.
   kNoMessage,     // The message does not exist.
   kImmutable,     // The message exists, but the app can no longer edit or delete it.

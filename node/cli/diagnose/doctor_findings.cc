@@ -8,6 +8,7 @@
 #include "node/cli/common/plural.h"
 #include "node/cli/common/status_table.h"
 #include "node/os/log.h"
+#include "slack/outbound/web_api.h"
 
 namespace node::cli {
 namespace {
@@ -339,6 +340,10 @@ std::string board_advice(const std::string& where, const std::string& error) {
   }
   if (error == "not_in_channel" || error == "channel_not_found") {
     return "invite the app to that channel if it should have a board";
+  }
+  if (error == "no answer" || error == "not sent" || error.starts_with("HTTP ") ||
+      slack::classify_error(error) == slack::ApiVerdict::kUnknown) {
+    return "check Slack's status page, and that every peer can reach Slack";
   }
   if (where.find('/') != std::string::npos) {
     return "if the error persists, check that the app may post and pin in that channel";

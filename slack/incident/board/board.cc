@@ -27,7 +27,7 @@ std::string missing_scope(const BoardStep& step, const ApiOutcome& outcome) {
 
 }  // namespace
 
-std::optional<BoardState> Board::read(FeatureContext& context) const {
+std::optional<BoardState> ChannelBoard::read(FeatureContext& context) const {
   const auto version = context.version(id_.tasks_key());
   const auto document = context.document(id_.board_key());
   if (!version || !document) return std::nullopt;
@@ -37,12 +37,14 @@ std::optional<BoardState> Board::read(FeatureContext& context) const {
   const auto tasks = context.document(id_.tasks_key());
   if (!tasks) return std::nullopt;
   const bool recent = last_request_time(**tasks) > state.goal.now - kRecent;
-  state.goal.wants_board = !(*tasks)->cores().empty() && (recent || !state.record.retired.empty());
+  const bool direct_message = id_.channel.starts_with('D');
+  state.goal.wants_board =
+      !direct_message && !(*tasks)->cores().empty() && (recent || !state.record.retired.empty());
   return state;
 }
 
-std::optional<CallId> Board::start(FeatureContext& context, const BoardState& state,
-                                   const BoardStep& step) {
+std::optional<CallId> ChannelBoard::start(FeatureContext& context, const BoardState& state,
+                                          const BoardStep& step) {
   Call call{step, {.version = state.goal.version}};
   auto arguments = prepare(context, state.record, call);
   if (!arguments) return std::nullopt;
@@ -51,8 +53,8 @@ std::optional<CallId> Board::start(FeatureContext& context, const BoardState& st
   return id;
 }
 
-std::optional<std::string> Board::prepare(FeatureContext& context, const BoardRecord& record,
-                                          Call& call) {
+std::optional<std::string> ChannelBoard::prepare(FeatureContext& context, const BoardRecord& record,
+                                                 Call& call) {
   const std::string& what = call.step.what;
   switch (call.step.kind) {
     case StepKind::kPost:
@@ -77,8 +79,8 @@ std::optional<std::string> Board::prepare(FeatureContext& context, const BoardRe
   return std::nullopt;
 }
 
-std::optional<std::string> Board::prepare_drawing(FeatureContext& context,
-                                                  const BoardRecord& record, Call& call) {
+std::optional<std::string> ChannelBoard::prepare_drawing(FeatureContext& context,
+                                                         const BoardRecord& record, Call& call) {
   const auto tasks = context.document(id_.tasks_key());
   if (!tasks) return std::nullopt;
   const ClusterView cluster = context.cluster();
@@ -105,26 +107,24 @@ std::optional<std::string> Board::prepare_drawing(FeatureContext& context,
   return update_arguments(id_.channel, call.step.what, drawn.text);
 }
 
-std::string_view Board::finish(FeatureContext& context, const ApiOutcome& outcome) {
+std::string_view ChannelBoard::finish(FeatureContext& context, const ApiOutcome& outcome) {
   const Call call = *std::exchange(call_, std::nullopt);
   const bool done = outcome.verdict == ApiVerdict::kDone;
   const bool posts = call.step.kind == StepKind::kPost;
-  // The call's id stays in the record, and leads to a kLookUp or kInvalidate step.
-  if (outcome.verdict == ApiVerdict::kUnknown ||
-      (done && posts && posted_ts(outcome.body).empty())) {
-    return call.step.method();
-  }
+  if (done && posts && posted_ts(outcome.body).empty()) return call.step.method();
   context.update(id_.board_key(), context.slack_time(), [&](crdt::Edit& edit) {
-    if (posts) end_intent(edit, call.id);
-    if (call.step.kind == StepKind::kDraw) end_updating(edit, call.id);
+    // An id that stays in the record leads to a kLookUp or kInvalidate step.
+    const bool known = outcome.verdict != ApiVerdict::kUnknown;
+    if (known && posts) end_intent(edit, call.id);
+    if (known && call.step.kind == StepKind::kDraw) end_updating(edit, call.id);
     if (done) return record_success(context, edit, call, outcome.body);
-    if (outcome.verdict != ApiVerdict::kRateLimited) record_refusal(context, edit, call, outcome);
+    if (outcome.verdict != ApiVerdict::kRateLimited) record_failure(context, edit, call, outcome);
   });
   return call.step.method();
 }
 
-void Board::record_success(FeatureContext& context, crdt::Edit& edit, Call call,
-                           const std::string& body) {
+void ChannelBoard::record_success(FeatureContext& context, crdt::Edit& edit, Call call,
+                                  const std::string& body) {
   clear_failure(edit, call.step.method());
   switch (call.step.kind) {
     case StepKind::kPost:
@@ -149,24 +149,28 @@ void Board::record_success(FeatureContext& context, crdt::Edit& edit, Call call,
   }
 }
 
-void Board::record_history(crdt::Edit& edit, const std::string& intent, const std::string& body) {
+void ChannelBoard::record_history(crdt::Edit& edit, const std::string& intent,
+                                  const std::string& body) {
   const HistoryPage page = read_history(body);
   history_cursor_ = page.next;
   for (const HistoryPage::Effect& effect : page.effects) {
     if (effect.id != intent) continue;
     note_posted(edit, effect.ts);
+    clear_failure(edit, kPostMessage);
     history_cursor_.clear();
   }
   if (history_cursor_.empty()) end_intent(edit, intent);
 }
 
-void Board::record_refusal(FeatureContext& context, crdt::Edit& edit, const Call& call,
-                           const ApiOutcome& outcome) {
+void ChannelBoard::record_failure(FeatureContext& context, crdt::Edit& edit, const Call& call,
+                                  const ApiOutcome& outcome) {
   const BoardStep& step = call.step;
   const bool immutable = outcome.verdict == ApiVerdict::kImmutable;
-  history_cursor_.clear();  // Slack's cursors expire.
-  if (outcome.verdict == ApiVerdict::kNoMessage && is_ts(step.what))
-    return note_gone(edit, step.what);
+  if (outcome.verdict == ApiVerdict::kRefused) history_cursor_.clear();  // Slack's cursors expire.
+  if (outcome.verdict == ApiVerdict::kNoMessage && is_ts(step.what)) {
+    if (step.kind != StepKind::kPin) return note_gone(edit, step.what);
+    note_shown(edit, {});  // An update confirms that the board is gone before another is posted.
+  }
   if (immutable && step.kind == StepKind::kDraw) return note_retired(edit, step.what);
   if (immutable && step.kind == StepKind::kDelete) {
     note_gone(edit, step.what);
@@ -175,8 +179,8 @@ void Board::record_refusal(FeatureContext& context, crdt::Edit& edit, const Call
   const BoardFailure failure{outcome.error, missing_scope(step, outcome), call.shown.version};
   if (!note_failure(edit, step.method(), failure)) return;
   if (step.kind == StepKind::kDelete) note_to_unpin(edit, step.what);
-  context.warn("Slack refused " + std::string(step.method()) + " for the board of " + id_.name() +
-               ": " + failure.error + (failure.scope.empty() ? "" : " (" + failure.scope + ")"));
+  context.warn(std::string(step.method()) + " failed for the board of " + id_.name() + ": " +
+               failure.error + (failure.scope.empty() ? "" : " (" + failure.scope + ")"));
 }
 
 }  // namespace slack::incident

@@ -17,9 +17,9 @@ struct BoardState {
   BoardGoal goal;
 };
 
-class Board {
+class ChannelBoard {
  public:
-  explicit Board(ChannelId id) : id_(std::move(id)) {}
+  explicit ChannelBoard(ChannelId id) : id_(std::move(id)) {}
 
   // Returns nothing while one of the channel's documents is corrupt.
   [[nodiscard]] std::optional<BoardState> read(FeatureContext& context) const;
@@ -54,7 +54,7 @@ class Board {
   void record_success(FeatureContext& context, crdt::Edit& edit, Call call,
                       const std::string& body);
   void record_history(crdt::Edit& edit, const std::string& intent, const std::string& body);
-  void record_refusal(FeatureContext& context, crdt::Edit& edit, const Call& call,
+  void record_failure(FeatureContext& context, crdt::Edit& edit, const Call& call,
                       const ApiOutcome& outcome);
 
   ChannelId id_;

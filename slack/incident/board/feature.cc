@@ -31,7 +31,7 @@ constexpr std::size_t kRefusalsShownMax = 16;
 struct PendingChannel {
   PendingChannel(const ChannelId& id, Instant now) : board(id), queued_at(now) {}
 
-  Board board;
+  ChannelBoard board;
   StepTimers timers;
   Instant queued_at;
   std::uint64_t row = 0;               // The newest log row that touched the channel.
@@ -116,7 +116,7 @@ class BoardFeature final : public Feature {
     if (outcome.verdict == ApiVerdict::kDone) {
       channel.timers.succeeded(method);
     } else if (outcome.verdict != ApiVerdict::kRateLimited) {
-      channel.timers.failed(now, method);
+      channel.timers.failed(now, method, outcome.verdict);
     }
     channel.queued_at = now;
     examine_at(id, now);
@@ -168,7 +168,10 @@ class BoardFeature final : public Feature {
     channel.has_steps = !steps.empty();
     channel.failures.clear();
     for (const BoardStep& step : steps) {
-      const auto failure = record.failures.find(step.method());
+      auto failure = record.failures.find(step.method());
+      if (failure == record.failures.end() && step.kind == BoardStep::Kind::kLookUp) {
+        failure = record.failures.find(kPostMessage);
+      }
       if (failure != record.failures.end()) channel.failures.push_back(failure->second);
     }
     for (const BoardStep& step : steps) {

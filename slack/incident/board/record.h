@@ -8,7 +8,7 @@
 //   b/unpin/<ts>       set: boards that could not be deleted and are to be unpinned
 //   b/shown            register: what the board shows
 //   b/pinned           register: the board that was pinned
-//   b/failed/<method>  register: why Slack last refused the method
+//   b/failed/<method>  register: why the last call of the method failed
 //
 // All sets are add-wins. Release 0.1.0 uses posted, intent, shown and pinned, and ignores the rest.
 #pragma once
@@ -21,10 +21,10 @@
 #include <string_view>
 #include <vector>
 
+#include "crdt/base/instant.h"
 #include "crdt/document/document.h"
 #include "crdt/document/edit.h"
 #include "crdt/document/leaf.h"
-#include "crdt/base/instant.h"
 
 namespace slack::incident {
 
@@ -42,7 +42,7 @@ struct Shown {
 [[nodiscard]] std::optional<Shown> decode_shown(crdt::BytesView bytes);
 
 struct BoardFailure {
-  std::string error;          // Slack's error code.
+  std::string error;          // Slack's error code, "no answer", "not sent" or "HTTP <status>".
   std::string scope;          // The missing scope, if that was the cause.
   std::uint64_t version = 0;  // Of the channel's document when the call was made.
   crdt::WallTime since{};     // When it was recorded. Ignored by note_failure().

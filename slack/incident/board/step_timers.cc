@@ -11,7 +11,7 @@ namespace slack::incident {
 namespace {
 
 constexpr std::chrono::seconds kRetryDelayMax{60};
-// An error that lasts about half an hour needs an operator, so it is retried less often.
+// A refusal that lasts about half an hour needs an operator, so it is retried less often.
 constexpr int kLastingFailures = 30;
 constexpr std::chrono::seconds kLastingRetryDelay{300};
 constexpr std::chrono::seconds kRetryDelayAfterChange{4};
@@ -35,11 +35,13 @@ crdt::Instant StepTimers::ready_at(const BoardStep& step) const {
   return std::max(at, retry->second.failed_at + retry->second.delay);
 }
 
-void StepTimers::failed(crdt::Instant now, std::string_view method) {
+void StepTimers::failed(crdt::Instant now, std::string_view method, ApiVerdict verdict) {
+  const bool outage = verdict == ApiVerdict::kUnknown || verdict == ApiVerdict::kUnsent;
   Retry& retry = retries_[method];
   retry.failed_at = now;
-  retry.delay = ++retry.failures > kLastingFailures ? kLastingRetryDelay
-                                                    : backoff(retry.failures, kRetryDelayMax);
+  retry.delay = ++retry.failures > kLastingFailures && !outage
+                    ? kLastingRetryDelay
+                    : backoff(retry.failures, kRetryDelayMax);
 }
 
 void StepTimers::tasks_changed() {

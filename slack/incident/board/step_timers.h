@@ -9,6 +9,7 @@
 
 #include "crdt/base/instant.h"
 #include "slack/incident/board/steps.h"
+#include "slack/outbound/web_api.h"
 
 namespace slack::incident {
 
@@ -22,7 +23,7 @@ class StepTimers {
   // REQUIRES a step from the last observe().
   [[nodiscard]] crdt::Instant ready_at(const BoardStep& step) const;
 
-  void failed(crdt::Instant now, std::string_view method);
+  void failed(crdt::Instant now, std::string_view method, ApiVerdict verdict);
   void succeeded(std::string_view method) { retries_.erase(method); }
   // Shortens the backoff of posts and updates, because a user is waiting for them.
   void tasks_changed();

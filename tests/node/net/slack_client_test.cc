@@ -141,7 +141,7 @@ TEST_F(SlackClientTest, PostsJsonWithTheTokenOverOneKeptConnection) {
 TEST_F(SlackClientTest, SaysNothingToWhomNobodyVouchesFor) {
   TlsSlack slack;
   open(slack.url());
-  EXPECT_EQ(ask(1), (ApiAnswer{{1}, 0, {}, ""}));
+  EXPECT_EQ(ask(1), (ApiAnswer{{1}, 0, {}, "", true}));
   EXPECT_THAT(why_lost(), HasSubstr("certificate verify failed"));
   EXPECT_THAT(slack.requests(), testing::IsEmpty());
 }
@@ -257,7 +257,7 @@ TEST_F(SlackClientTest, AnswersWhatFindsNoPlaceAsLost) {
       slack_client->call({{id}, "T1", "pins.add", "{}"});
     EXPECT_EQ(slack_client->under_way(), kMost);
   });
-  EXPECT_EQ(loop.next<ApiAnswer>(), (ApiAnswer{{kMost + 1}, 0, {}, ""}));
+  EXPECT_EQ(loop.next<ApiAnswer>(), (ApiAnswer{{kMost + 1}, 0, {}, "", true}));
 }
 
 }  // namespace

@@ -71,6 +71,74 @@ TEST(BoardFaults, APeerWithoutATokenIsNeverTheOwner) {
   }
 }
 
+// Fails the calls that `affected` selects.
+template <class Affected>
+void fail_calls(Workspace& work, const node::ApiAnswer& failure, Affected affected) {
+  work.intercept = [=](std::size_t from, const node::ApiCall& call) {
+    node::ApiAnswer answer = failure;
+    answer.call = call.call;
+    return affected(from, call) ? std::optional(answer) : std::nullopt;
+  };
+}
+
+TEST(BoardFaults, OwnershipMovesToTheOnlyPeerThatCanUseSlack) {
+  const node::ApiAnswer revoked{.status = 200, .body = R"({"ok":false,"error":"token_revoked"})"};
+  for (const node::ApiAnswer& failure : {revoked, node::ApiAnswer{.status = 503}}) {
+    for (std::size_t healthy = 0; healthy < 3; ++healthy) {
+      Workspace work(3);
+      add(work, "alpha");
+      bool all_fail = false;
+      fail_calls(work, failure, [&](auto from, auto&) { return all_fail || from != healthy; });
+      add(work, "bravo");
+      work.cluster.pass(12s);
+      EXPECT_THAT(shown(work), HasSubstr("bravo")) << healthy;
+      all_fail = true;
+      add(work, "charlie");
+      work.cluster.pass(3min);
+      all_fail = false;
+      work.cluster.pass(2min);
+      EXPECT_THAT(shown(work), HasSubstr("charlie")) << healthy;
+    }
+  }
+}
+
+TEST(BoardFaults, APostThatWasNotSentIsRepeatedWithoutASearch) {
+  Workspace work(1);
+  int calls = 0;
+  fail_calls(work, {.unsent = true}, [&](auto, auto&) { return ++calls == 1; });
+  add(work, "alpha");
+  EXPECT_THAT(shown(work), HasSubstr("alpha"));
+  EXPECT_EQ(work.slack.count("conversations.history"), 0U);
+}
+
+TEST(BoardFaults, AServerErrorInOneChannelIsReportedAndDelaysNoOther) {
+  Workspace work(1);
+  add(work, "alpha");
+  add(work, "alpha", "C2");
+  fail_calls(work, {.status = 500},
+             [](auto, auto& call) { return json::parse(call.body)["channel"] == "C1"; });
+  add(work, "bravo");
+  work.cluster.pass(1min);
+  add(work, "charlie", "C2");
+  EXPECT_THAT(shown(work, "C2"), HasSubstr("charlie"));
+  EXPECT_EQ(backlog(work, 0)["refused"], json({{"T1/C1", "HTTP 500"}}));
+}
+
+TEST(BoardFaults, APinThatCannotFindAnExistingBoardPostsNoOther) {
+  Workspace work(1);
+  work.slack.errors["pins.add"] = "message_not_found";
+  add(work, "alpha");
+  work.cluster.pass(1min);
+  EXPECT_THAT(work.board(), SizeIs(1));
+}
+
+TEST(BoardFaults, ADirectMessageHasNoBoard) {
+  Workspace work(1);
+  add(work, "alpha", "D1");
+  EXPECT_THAT(work.slack.called(), SizeIs(0));
+  EXPECT_EQ(backlog(work, 0), kNoBacklog);
+}
+
 TEST(BoardFaults, AMissingScopeStopsOneMethodAndIsReportedByEveryPeerUntilGranted) {
   Workspace work(3);
   work.slack.errors["pins.add"] = "missing_scope";

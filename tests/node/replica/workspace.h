@@ -26,6 +26,9 @@ struct Workspace {
     options.slack = [this](std::size_t node,
                            const node::ApiCall& call) -> std::optional<node::ApiAnswer> {
       last_caller = node;
+      if (intercept) {
+        if (auto answer = intercept(node, call)) return answer;
+      }
       slack.now = cluster.now().wall - slack_behind;
       interrupted = slack.called().size() >= answered_max;
       if (!interrupted) return slack.answer(call);
@@ -38,6 +41,7 @@ struct Workspace {
   std::vector<LittleMessage>& board() { return slack.in("C1"); }
 
   LittleSlack slack;
+  decltype(ReplicaCluster::Options::slack) intercept;  // May answer a call in place of Slack.
   std::chrono::seconds slack_behind{0};  // What stamps requests may be ahead of what posts.
   std::size_t last_caller = 0;
   std::size_t answered_max = 1'000;  // Later calls are never answered,
