@@ -16,6 +16,10 @@ FeatureHosts host_features(ReplicaCore& core, SlackCalls& calls) {
   FeatureHosts hosts;
   for (auto& feature : config.make_features ? config.make_features() : slack::make_features()) {
     const slack::Manifest manifest = feature->manifest();
+    // Without the feature, its requests would be routed to another one.
+    CHECK(
+        !manifest.needs_bot_token ||
+        (manifest.commands.empty() && manifest.action_prefixes.empty() && manifest.events.empty()));
     if (manifest.needs_bot_token && !config.slack_calls) continue;
     const bool unique = config.gossip.features.emplace(manifest.name, manifest.version).second;
     CHECK(unique && manifest.version > 0 && manifest.name.size() <= gossip::kFeatureNameBytesMax);

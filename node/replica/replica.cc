@@ -139,8 +139,11 @@ class Replica::Impl {
     calls_.add_to(status);
     for (const auto& host : features_) {
       host->add_to(status);
-      if (host->manifest().name == slack::incident::kBoardFeature && !core_.read_only()) {
-        status.boards = {host->feature().backlog(), true};
+      slack::Backlog backlog = host->feature().backlog();
+      if (host->manifest().name == slack::incident::kBoardFeature) {
+        status.boards = {std::move(backlog), !core_.read_only()};
+      } else if (backlog.waiting > 0 || !backlog.refused.empty()) {
+        status.backlogs.emplace(host->manifest().name, std::move(backlog));
       }
     }
     return status;

@@ -77,21 +77,25 @@ void write(slack::JsonWriter& json, const RetentionStatus& retention) {
   json.end_object();
 }
 
+void write_backlog_fields(slack::JsonWriter& json, const slack::Backlog& backlog) {
+  count(json, "waiting", backlog.waiting);
+  if (!backlog.missing_scopes.empty()) {
+    json.key("missing_scopes").begin_array();
+    for (const std::string& scope : backlog.missing_scopes) json.string(scope);
+    json.end_array();
+  }
+  if (!backlog.refused.empty()) {
+    json.key("refused").begin_object();
+    for (const auto& [where, error] : backlog.refused) json.field(where, error);
+    json.end_object();
+  }
+}
+
 void write(slack::JsonWriter& json, const BoardStatus& boards) {
   json.begin_object();
   json.key("kept").boolean(boards.kept);
   if (!boards.kept) json.field("why_not", "no bot token is configured");
-  count(json, "waiting", boards.waiting);
-  if (!boards.missing_scopes.empty()) {
-    json.key("missing_scopes").begin_array();
-    for (const std::string& scope : boards.missing_scopes) json.string(scope);
-    json.end_array();
-  }
-  if (!boards.refused.empty()) {
-    json.key("refused").begin_object();
-    for (const auto& [where, error] : boards.refused) json.field(where, error);
-    json.end_object();
-  }
+  write_backlog_fields(json, boards);
   json.end_object();
 }
 
@@ -156,6 +160,15 @@ std::string to_json(const Status& status) {
   write(json, status.retention);
   json.key("boards");
   write(json, status.boards);
+  if (!status.backlogs.empty()) {
+    json.key("backlogs").begin_object();
+    for (const auto& [feature, backlog] : status.backlogs) {
+      json.key(feature).begin_object();
+      write_backlog_fields(json, backlog);
+      json.end_object();
+    }
+    json.end_object();
+  }
   if (status.system) {
     json.key("system");
     write(json, *status.system);

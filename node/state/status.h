@@ -75,6 +75,7 @@ struct Status {
   std::string_view not_ready;  // What /readyz says, static; empty where this peer is ready.
   RetentionStatus retention;
   BoardStatus boards;
+  std::map<std::string, slack::Backlog> backlogs;  // Of other features with unfinished work.
   std::optional<SystemFacts> system;
   std::map<std::string, std::uint64_t> counters;    // By name.
   std::map<std::string, std::string> counter_help;  // For the counters that features declare.

@@ -31,7 +31,8 @@ struct Manifest {
   std::vector<std::string_view> bot_scopes{};
   std::vector<CounterInfo> counters{};
 
-  // If set, a peer that cannot call Slack neither runs nor announces the feature.
+  // If set, a peer that cannot call Slack neither runs nor announces the feature. Such a
+  // feature cannot take requests, because every peer must be able to serve those.
   bool needs_bot_token = false;
   // If set, releases that announce no features run this one too and may own its work.
   bool predates_announcements = false;

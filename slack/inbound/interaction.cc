@@ -42,8 +42,12 @@ Request parse_interaction(std::string_view text, crdt::WallTime signed_at) {
   if (const json* user = member(*payload, "user")) command.user_name = string_at(*user, "username");
   command.command = kCommandName;
   command.signed_at = signed_at;
-  if (command.text.empty() || press.block_id.empty()) return UnknownEvent{std::move(type)};
-  if (auto rejection = validate_ids(command)) return *std::move(rejection);
+  if (press.block_id.empty()) return UnknownEvent{std::move(type)};
+  if (auto rejection = validate_ids(command)) {
+    // An action outside a channel, such as a menu in a modal, is acknowledged.
+    if (command.text.empty()) return UnknownEvent{std::move(type)};
+    return *std::move(rejection);
+  }
   // A retry repeats all of the payload.
   const std::string trigger = string_at(*payload, "trigger_id");
   command.id = crdt::request_id_of({string_at(*payload, "api_app_id"), command.installation(),

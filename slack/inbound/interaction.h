@@ -7,7 +7,7 @@
 
 namespace slack {
 
-// `payload` is the form's field of that name. What is no button of the board is an UnknownEvent.
+// `payload` is the form's field of that name. Anything but a block action is an UnknownEvent.
 [[nodiscard]] Request parse_interaction(std::string_view payload, crdt::WallTime signed_at);
 
 }  // namespace slack

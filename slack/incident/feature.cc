@@ -24,7 +24,9 @@ class IncidentFeature final : public Feature {
 
   [[nodiscard]] std::string document_key(const Request& request) const override {
     const auto* press = std::get_if<ButtonPress>(&request);
-    if (press != nullptr && !decode_seen(press->block_id)) return {};  // Not a board's button.
+    if (press != nullptr && (press->command.text.empty() || !decode_seen(press->block_id))) {
+      return {};  // Not a board's button.
+    }
     return slack::document_key(*command_in(request));
   }
 

@@ -25,7 +25,14 @@ std::string text_of(const OrderedJson& value) {
   if (value.is_boolean()) return value.get<bool>() ? "yes" : "no";
   // Names come from configurations, and a terminal obeys control characters.
   if (value.is_string()) return escape_control(value.get_ref<const std::string&>());
-  return value.dump();
+  if (!value.is_structured()) return value.dump();
+  std::string text;
+  for (const auto& item : value.items()) {
+    if (!text.empty()) text += ", ";
+    if (value.is_object()) text.append(escape_control(item.key())).append(": ");
+    text += text_of(item.value());
+  }
+  return text.empty() ? "-" : text;
 }
 
 // Characters rather than octets, so that columns line up.

@@ -333,13 +333,13 @@ void judge_letters(const Json& status, std::vector<Finding>& findings) {
   }
 }
 
-std::string board_advice(const std::string& where, const std::string& error) {
+std::string refusal_advice(const std::string& where, const std::string& error) {
   if (error == "missing_scope") {
     return "add the scope under \"OAuth & Permissions\" at api.slack.com and reinstall the app; if "
            "its bot token changes, give every peer the new one";
   }
   if (error == "not_in_channel" || error == "channel_not_found") {
-    return "invite the app to that channel if it should have a board";
+    return "invite the app to that channel";
   }
   if (error == "no answer" || error == "not sent" || error.starts_with("HTTP ") ||
       slack::classify_error(error) == slack::ApiVerdict::kUnknown) {
@@ -351,24 +351,33 @@ std::string board_advice(const std::string& where, const std::string& error) {
   return "install the app in that workspace again, and give every peer its new bot token";
 }
 
-void judge_boards(const Json& status, std::vector<Finding>& findings) {
-  const Json boards = status.value("boards", Json::object());
+// `subject` is what Slack refuses, such as "the board".
+void judge_backlog(const Json& backlog, const char* code, const std::string& subject,
+                   std::vector<Finding>& findings) {
   std::string scopes;
-  for (const Json& scope : boards.value("missing_scopes", Json::array())) {
+  for (const Json& scope : backlog.value("missing_scopes", Json::array())) {
     if (scope.is_string())
       scopes.append(scopes.empty() ? "" : ", ").append(scope.get<std::string>());
   }
-  const Json refused = boards.value("refused", Json::object());
+  const Json refused = backlog.value("refused", Json::object());
   for (const auto& entry : refused.items()) {
     const std::string& where = entry.key();
     const std::string error = text(refused, where.c_str());
-    std::string what = "Slack refuses the board of " + escape_control(where);
-    what.append(": ").append(error);
+    std::string what = "Slack refuses " + subject;
+    what.append(" of ").append(escape_control(where)).append(": ").append(error);
     if (error == "missing_scope" && !scopes.empty()) {
       what.append(" (the bot token lacks ").append(escape_control(scopes)).append(")");
     }
-    findings.push_back({"refused-board", std::move(what),
-                        board_advice(where, error) + ". Muster retries automatically"});
+    findings.push_back(
+        {code, std::move(what), refusal_advice(where, error) + ". Muster retries automatically"});
+  }
+}
+
+void judge_backlogs(const Json& status, std::vector<Finding>& findings) {
+  judge_backlog(status.value("boards", Json::object()), "refused-board", "the board", findings);
+  const Json others = status.value("backlogs", Json::object());
+  for (const auto& entry : others.items()) {
+    judge_backlog(entry.value(), "refused-call", escape_control(entry.key()) + " calls", findings);
   }
 }
 
@@ -424,7 +433,7 @@ std::vector<Finding> judge_status(const Json& status, const std::string& softwar
   judge_peers(status, software, findings);
   judge_letters(status, findings);
   judge_retention(status, findings);
-  judge_boards(status, findings);
+  judge_backlogs(status, findings);
   for (const Json& peer : status.value("peers", Json::array())) {
     judge_retention_of(status, peer, findings);
   }

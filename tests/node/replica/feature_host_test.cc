@@ -59,7 +59,8 @@ class Tally final : public slack::Feature {
   std::optional<std::uint64_t> oldest_pending_row() const override { return probe_.pending_row; }
 
   std::optional<crdt::Instant> tick(slack::FeatureContext& context) override {
-    if (probe_.calls_wanted == 0 || !context.owns("tally")) return {};
+    if (probe_.calls_wanted == 0) return {};
+    if (!context.owns("tally")) return context.now().steady + 500ms;
     const slack::CallTarget target{"T1", slack::kAddPin, {}, "xoxp-user"};
     if (context.call(target, slack::pin_arguments("C9", "1.1"))) --probe_.calls_wanted;
     return context.next_call_at(target);
@@ -67,6 +68,10 @@ class Tally final : public slack::Feature {
 
   void completed(slack::FeatureContext&, slack::CallId, const slack::ApiOutcome&) override {
     ++probe_.calls_completed;
+  }
+
+  slack::Backlog backlog() const override {
+    return {.waiting = static_cast<std::size_t>(probe_.calls_wanted)};
   }
 
  private:
@@ -102,7 +107,7 @@ int send_event(Workspace& work, std::size_t node, const std::string& type) {
 }
 
 void send_press(Workspace& work, std::size_t node, const std::string& action) {
-  const json button = {{"action_id", action}, {"block_id", "b"}, {"value", "v"}};
+  const json button = {{"action_id", action}, {"block_id", "b"}};
   const json payload = {{"type", "block_actions"},
                         {"team", {{"id", "T1"}}},
                         {"user", {{"id", "U1"}}},
@@ -154,6 +159,8 @@ TEST(FeatureHost, SharesOneRateLimitAndRoutesResultsToTheCaller) {
   EXPECT_TRUE(work.board().at(0).pinned);
   EXPECT_EQ(work.slack.count("pins.add"), 18U);
   EXPECT_EQ(probe.calls_completed, 17);
+  json status = json::parse(work.cluster.ask(0, ReplicaCluster::get("/status")).body);
+  EXPECT_EQ(status["backlogs"]["tally"]["waiting"], 83);
   int with_token = 0;
   for (const auto& [node, effects] : work.cluster.effects()) {
     for (const auto& call : effects.calls) with_token += call.token == "xoxp-user" ? 1 : 0;

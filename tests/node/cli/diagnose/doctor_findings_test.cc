@@ -64,6 +64,12 @@ TEST(DoctorFindings, NameTheScopesThatTheBotTokenLacks) {
   EXPECT_THAT(found[0].todo, HasSubstr("add the scope"));
 }
 
+TEST(DoctorFindings, ReportTheRefusedCallsOfAnyFeature) {
+  const auto found = findings_of(R"({"backlogs": {"poll": {"refused": {"T1": "invalid_auth"}}}})");
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_EQ(found[0].what, "Slack refuses poll calls of T1: invalid_auth");
+}
+
 nlohmann::json lettered(const std::string& own, const std::string& theirs) {
   return nlohmann::json::parse(R"({"name": "a", "letter": ")" + own +
                                R"(", "peers": [{"name": "b", "letter": ")" + theirs + R"("}]})");
