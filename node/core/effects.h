@@ -8,12 +8,14 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/instant.h"
 #include "gossip/protocol/link_id.h"
 #include "node/core/event.h"
+#include "slack/feature/sample.h"
 
 namespace node {
 
@@ -26,6 +28,7 @@ struct HttpReply {
   std::string_view content_type = kJson;  // Static.
   crdt::Bytes body;
   bool streamed = false;
+  std::vector<std::pair<std::string, std::string>> headers{};  // In addition to the standard ones.
 
   bool operator==(const HttpReply&) const = default;
 };
@@ -65,8 +68,18 @@ struct ApiCall {
   std::string_view method;   // Static: "chat.postMessage".
   crdt::Bytes body;          // JSON.
   std::string token{};       // Empty selects the configured bot token.
+  crdt::Bytes image{};       // If not empty, sent as the multipart field "image" instead of `body`.
 
   bool operator==(const ApiCall&) const = default;
+};
+
+// Fetches and converts a picture. Answered by one PictureAnswer.
+struct PictureCall {
+  ApiCallId call;
+  slack::PictureJob job;
+  std::string token{};  // For a Slack file. Empty selects the configured bot token.
+
+  bool operator==(const PictureCall&) const = default;
 };
 
 enum class Level { kDebug, kInfo, kWarning, kError };
@@ -87,6 +100,8 @@ struct Effects {
   std::vector<LinkClose> closes;  // After the sends: a last word still goes out.
   std::vector<Dial> dials;
   std::vector<ApiCall> calls;
+  std::vector<PictureCall> pictures;
+  std::vector<slack::Sample> samples;
   std::vector<Notice> notices;
   bool new_run = false;  // Once these are performed, another Replica is to take over this store.
   std::optional<crdt::Instant> wake_at;  // Of a BatchEnd: the earliest Wake wanted.

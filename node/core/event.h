@@ -11,7 +11,9 @@
 #include <vector>
 
 #include "crdt/base/bytes.h"
+#include "crdt/base/instant.h"
 #include "gossip/protocol/link_id.h"
+#include "slack/feature/picture.h"
 
 namespace node {
 
@@ -55,6 +57,8 @@ struct HttpRequest {
   std::string authorization;            // the header as sent; empty if absent
   bool balanced = false;                // X-Muster-Balanced: whoever sent it tries others on 503
   crdt::Bytes body;                     // raw, at most the server's body limit
+  std::string cookie{};                 // All Cookie headers, joined by "; ".
+  bool retry = false;                   // X-Slack-Retry-Num is 1 or more.
 
   bool operator==(const HttpRequest&) const = default;
 };
@@ -104,9 +108,18 @@ struct ApiAnswer {
   int status = 0;  // HTTP's; 0: none came (refused, reset, timed out), so Slack may have done it.
   std::chrono::seconds retry_after{0};  // The header; 0 where there was none.
   crdt::Bytes body;
-  bool unsent = false;  // With status 0: the call certainly did not reach Slack.
+  bool unsent = false;    // With status 0: the call certainly did not reach Slack.
+  crdt::WallTime date{};  // The Date header, or the epoch if there was none.
 
   bool operator==(const ApiAnswer&) const = default;
+};
+
+// The result of a PictureCall.
+struct PictureAnswer {
+  ApiCallId call;
+  slack::PictureOutcome outcome;
+
+  bool operator==(const PictureAnswer&) const = default;
 };
 
 // What the shell measured of its machine. It says so before every request of an operator.
@@ -122,6 +135,8 @@ struct SystemFacts {
   std::uint64_t memory_bytes = 0;     // Resident and not a mapped file.
   std::uint64_t link_bytes_sent = 0;  // On links with peers, sealed, since the process began;
   std::uint64_t link_bytes_received = 0;
+  std::string metrics{};       // Prometheus text for what the shell measures.
+  std::string export_error{};  // Why the last export to S3 failed. Empty if it succeeded.
 
   bool operator==(const SystemFacts&) const = default;
 };
@@ -143,6 +158,6 @@ struct BatchEnd {
 };
 
 using Event = std::variant<HttpRequest, HttpGone, LinkOpened, LinkBytes, LinkClosed, DialFailed,
-                           ApiAnswer, Wake, SystemFacts, Draining, BatchEnd>;
+                           ApiAnswer, Wake, SystemFacts, Draining, BatchEnd, PictureAnswer>;
 
 }  // namespace node

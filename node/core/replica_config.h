@@ -9,6 +9,7 @@
 
 #include "gossip/protocol/config.h"
 #include "node/core/admin_token.h"
+#include "slack/feature/settings.h"
 
 namespace slack {
 class Feature;
@@ -37,7 +38,8 @@ struct ReplicaConfig {
   // finds it on any peer. 25 ms is below what a person notices; 0 replies at once.
   std::chrono::milliseconds reply_hold_max{25};
   RetentionConfig retention;
-  bool slack_calls = false;  // Whether calls of Slack's Web API can be made: a token is configured.
+  bool slack_calls = false;  // Whether a bot token or OAuth is configured.
+  slack::AppSettings app;
   // Creates the features to run. Empty selects slack::make_features().
   std::function<std::vector<std::unique_ptr<slack::Feature>>()> make_features;
 };

@@ -29,6 +29,7 @@ Effects answers_of(Effects effects) {
   effects.sends.clear();
   effects.dials.clear();
   effects.calls.clear();
+  effects.pictures.clear();
   return effects;
 }
 

@@ -19,12 +19,15 @@ const std::vector<std::string_view> kFolderOrder = {
 
     "slack/text", "slack/inbound", "slack/outbound", "slack/feature",
     "slack/incident/grammar", "slack/incident/model", "slack/incident/view",
-    "slack/incident/board", "slack/incident", kAnyFeature, "slack", "slack/fake",
+    "slack/incident/board", "slack/incident",
+    "slack/persona/input", "slack/persona/model", "slack/persona/work", "slack/persona/front",
+    kAnyFeature, "slack", "slack/fake",
 
     "node/core", "node/state", "node/admin", "node/replica", "node/engine", "node/os", "node/disk",
-    "node/net", "node/config", "node/backup", "node/server", "node/cli/common", "node/cli/diagnose",
-    "node/cli/cluster", "node/cli/data", "node/cli/harness", "node/cli/demo", "node/cli/bench/load",
-    "node/cli/bench", "node",
+    "node/net", "node/s3", "node/picture", "node/telemetry", "node/config", "node/backup",
+    "node/server", "node/cli/common", "node/cli/diagnose", "node/cli/cluster", "node/cli/data",
+    "node/cli/app", "node/cli/harness", "node/cli/demo", "node/cli/bench/load", "node/cli/bench",
+    "node",
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
     "simulation/check", "simulation/run", "simulation/report", "simulation/cli",

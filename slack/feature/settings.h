@@ -1,0 +1,36 @@
+// The operator's settings for the Slack app. They should be equal on all peers.
+#pragma once
+
+#include <chrono>
+#include <cstddef>
+#include <set>
+#include <string>
+
+namespace slack {
+
+struct PersonaSettings {
+  std::size_t queue_size = 1'000;        // Per workspace.
+  std::size_t dead_letter_size = 1'000;  // Per workspace.
+  // How often each connected user's profile is read to find missed events.
+  std::chrono::seconds sweep_every{900};
+};
+
+struct AppSettings {
+  // OAuth. Either all three are set, and the peer has a cluster secret, or none is.
+  std::string client_id;
+  std::string client_secret;
+  std::string public_url;  // Without a trailing slash.
+
+  std::string authorize_url = "https://slack.com/oauth/v2/authorize";
+  // Ids of the workspaces and organizations that may use the app, or "*" for all. If empty, only
+  // the workspace of the configured bot token may install it.
+  std::set<std::string> workspaces;
+  PersonaSettings personas;
+
+  [[nodiscard]] bool oauth() const { return !client_id.empty(); }
+  [[nodiscard]] bool lists(const std::string& team, const std::string& enterprise) const {
+    return workspaces.contains("*") || workspaces.contains(team) || workspaces.contains(enterprise);
+  }
+};
+
+}  // namespace slack
