@@ -18,15 +18,20 @@ namespace slack::fake {
 class SlackLimits {
  public:
   static constexpr int kMessagesAtOnce = 5;  // "Short bursts" in a channel; Slack says no number.
+  static constexpr int kProfileUpdatesPerMinute = 10;  // Of one user's profile.
 
   // Zero: the call is taken, and counted. Else for how long none will be.
+  // `subject` is the channel of a message or the user of a profile. REQUIRES a known method.
   [[nodiscard]] std::chrono::seconds take(crdt::WallTime now, std::string_view method,
-                                          std::string_view channel);
+                                          std::string_view subject);
 
   // Calls a minute.
   [[nodiscard]] static int per_minute(std::string_view method);
 
  private:
+  [[nodiscard]] std::chrono::seconds spend(crdt::WallTime now, const std::string& key, int rate,
+                                           int burst);
+
   std::map<std::string, crdt::WallTime, std::less<>> spent_until_;
 };
 

@@ -1,260 +1,148 @@
 #include "slack/fake/web_api.h"
 
-#include <algorithm>
-#include <charconv>
-#include <cstdio>
 #include <nlohmann/json.hpp>
-#include <optional>
 #include <utility>
 
-#include "slack/outbound/block_limits.h"
+#include "slack/fake/methods.h"
+#include "slack/fake/multipart.h"
+#include "slack/fake/wire.h"
+#include "slack/outbound/api_body.h"
 #include "slack/text/form.h"
 #include "slack/text/json_reader.h"
+#include "slack/text/media_type.h"
+#include "slack/text/utf8.h"
 
 namespace slack::fake {
 namespace {
 
 using nlohmann::json;
 
-constexpr std::size_t kPageMax = 999;
-constexpr std::size_t kPageUsual = 100;
-constexpr std::string_view kCursor = "before:";
-
-json refusal(std::string_view error) { return {{"ok", false}, {"error", error}}; }
-
-bool is_channel(std::string_view id) { return id.size() > 1 && (id[0] == 'C' || id[0] == 'G'); }
-
-// Methods that only read understand no JSON, and say so in a roundabout way.
-bool reads(std::string_view method) { return method == "conversations.history"; }
-
-// All that conversations.history may be asked for.
-json form_arguments(std::string_view body) {
+struct DecodedCall {
   json arguments = json::object();
-  const auto form = slack::Form::parse(body);
-  if (!form) return arguments;
-  for (const char* name :
-       {"channel", "cursor", "latest", "oldest", "limit", "inclusive", "include_all_metadata"}) {
-    const std::string_view value = form->at(name);
-    if (!value.empty()) arguments[name] = value;
+  std::string image{};
+  std::string_view error{};
+};
+
+DecodedCall decode_form_call(std::string_view body) {
+  const auto form = Form::parse(body);
+  if (!form) return {.error = "invalid_form_data"};
+  DecodedCall decoded;
+  for (const char* name : {"channel",      "client_id",     "client_secret",
+                           "code",         "cursor",        "external_id",
+                           "grant_type",   "hash",          "include_all_metadata",
+                           "inclusive",    "latest",        "limit",
+                           "name",         "oldest",        "profile",
+                           "redirect_uri", "refresh_token", "text",
+                           "timestamp",    "trigger_id",    "ts",
+                           "user",         "value",         "view",
+                           "view_id"}) {
+    if (!form->at(name).empty()) decoded.arguments[name] = to_valid_utf8(form->at(name));
   }
-  return arguments;
-}
-
-bool is_true(const json& arguments, std::string_view name) {
-  const std::string value = slack::string_at(arguments, name);
-  return value == "true" || value == "1";
-}
-
-// What Slack would not show, in its words.
-std::optional<json> refused(const json& message) {
-  const json* blocks = slack::member(message, "blocks");
-  const bool no_blocks = blocks == nullptr || blocks->empty();
-  if (slack::string_at(message, "text").empty() && no_blocks) return refusal("no_text");
-  if (const auto fits = slack::check_parsed_message(message); !fits) {
-    const std::string& why = fits.error().message;
-    if (why.find("fallback") != std::string::npos) return refusal("msg_too_long");
-    if (why.find("together") != std::string::npos) return refusal("msg_blocks_too_long");
-    json answer = refusal("invalid_blocks");
-    answer["response_metadata"] = {{"messages", {"[ERROR] " + why}}};
-    return answer;
+  for (const char* name : {"blocks", "metadata"}) {
+    if (auto value = parse_json(form->at(name))) decoded.arguments[name] = std::move(*value);
   }
-  const json* metadata = slack::member(message, "metadata");
-  if (metadata == nullptr || metadata->empty()) return std::nullopt;
-  const json* payload = slack::member(*metadata, "event_payload");
-  if (slack::string_at(*metadata, "event_type").empty() || !payload || !payload->is_object()) {
-    return refusal("invalid_metadata_format");
+  return decoded;
+}
+
+DecodedCall decode_call(const WebCall& call, const MethodInfo& method) {
+  if (!call.image.empty() || call.body.empty()) return {.image = call.image};
+  if (is_media_type(call.content_type, "multipart/form-data")) {
+    auto parts = parse_multipart(call.content_type, call.body);
+    if (!parts) return {.error = "invalid_form_data"};
+    return {.image = std::move((*parts)["image"])};
   }
-  return std::nullopt;
-}
-
-// Takes over what is there; an empty array or object takes away what was.
-void write(ChannelMessage& message, const json& arguments) {
-  if (arguments.contains("text")) message.text = slack::string_at(arguments, "text");
-  const auto take = [&](const char* name, std::string& into) {
-    const json* value = slack::member(arguments, name);
-    if (value != nullptr) into = value->empty() ? "" : value->dump();
-  };
-  take("blocks", message.blocks);
-  take("metadata", message.metadata);
-}
-
-json to_json(const ChannelMessage& message, const std::string& channel, bool with_metadata) {
-  json out{{"type", "message"}, {"user", message.user}, {"text", message.text}, {"ts", message.ts}};
-  if (message.user == SlackWebApi::kAppUser) out["bot_id"] = "BMUSTER";
-  if (!message.blocks.empty()) out["blocks"] = json::parse(message.blocks);
-  if (with_metadata && !message.metadata.empty()) out["metadata"] = json::parse(message.metadata);
-  if (message.pinned) out["pinned_to"] = {channel};
-  if (message.edits > 0) out["edited"] = {{"user", message.user}, {"ts", message.ts}};
-  return out;
+  if (is_media_type(call.content_type, "application/x-www-form-urlencoded")) {
+    return decode_form_call(call.body);
+  }
+  if (!is_media_type(call.content_type, "application/json")) return {.error = "invalid_post_type"};
+  if (!method.accepts_json) return {.error = "invalid_arguments"};
+  auto parsed = parse_json(call.body);
+  if (!parsed) return {.error = "invalid_json"};
+  if (!parsed->is_object()) return {.error = "json_not_object"};
+  return {.arguments = std::move(*parsed)};
 }
 
 }  // namespace
 
 WebReply SlackWebApi::call(crdt::WallTime now, const WebCall& call) {
-  const auto say = [](const json& answer) { return WebReply{200, {}, answer.dump()}; };
-  if (call.authorization.empty()) return say(refusal("not_authed"));
-  if (call.authorization != "Bearer " + token_) return say(refusal("invalid_auth"));
-  json arguments = json::object();
-  const bool is_json = call.content_type.starts_with("application/json");
-  if (reads(call.method)) {
-    if (is_json) return say(refusal("invalid_arguments"));
-    arguments = form_arguments(call.body);
-  } else if (!call.body.empty()) {
-    if (!is_json) return say(refusal("invalid_post_type"));
-    auto parsed = slack::parse_json(call.body);
-    if (!parsed) return say(refusal("invalid_json"));
-    if (!parsed->is_object()) return say(refusal("json_not_object"));
-    arguments = std::move(*parsed);
+  const auto reply = [](const json& body) { return WebReply{200, {}, body.dump()}; };
+  ++calls_[call.method];
+  users_.expire(now);
+  const MethodInfo* method = find_method(call.method);
+  if (method == nullptr) return reply(refusal("unknown_method"));
+  crdt::Result<TokenGrant> grant = TokenGrant{};
+  if (call.method != "oauth.v2.access") grant = oauth_.authenticate(now, call.authorization);
+  if (!grant) return reply(refusal(grant.error().message));
+  if (method->scope == "users.profile:write" && grant->is_bot()) {
+    return reply(refusal("not_allowed_token_type"));
   }
-  const auto wait = limits_.take(now, call.method, slack::string_at(arguments, "channel"));
-  if (wait.count() > 0) return {429, wait, refusal("ratelimited").dump()};
-  return say(answer(now, call.method, arguments));
-}
-
-json SlackWebApi::answer(crdt::WallTime now, const std::string& method, const json& arguments) {
-  if (method == "auth.test") {
-    return {{"ok", true},          {"url", "https://pretend.slack.com/"},
-            {"team", "pretend"},   {"team_id", kTeam},
-            {"user", "muster"},    {"user_id", kAppUser},
-            {"bot_id", "BMUSTER"}, {"is_enterprise_install", false}};
+  if (!method->scope.empty() && !grant->allows(method->scope)) {
+    return reply({{"ok", false}, {"error", "missing_scope"}, {"needed", method->scope}});
   }
-  const std::string channel = slack::string_at(arguments, "channel");
-  if (!is_channel(channel)) return refusal("channel_not_found");
-  if (closed_.contains(channel)) return refusal("not_in_channel");
-  if (method == "chat.postMessage") return post(now, arguments, false);
-  if (method == "chat.postEphemeral") return post(now, arguments, true);
-  if (method == "chat.update") return update(arguments);
-  if (method == "chat.delete") return erase(arguments);
-  if (method == "pins.add") return pin(arguments, true);
-  if (method == "pins.remove") return pin(arguments, false);
-  if (method == "conversations.history") return history(arguments);
-  return refusal("unknown_method");
-}
-
-json SlackWebApi::post(crdt::WallTime now, const json& arguments, bool ephemeral) {
-  if (auto no = refused(arguments)) return *std::move(no);
-  const std::string channel = slack::string_at(arguments, "channel");
-  ChannelMessage message;
-  if (ephemeral) {
-    message.seen_by = slack::string_at(arguments, "user");
-    if (message.seen_by.empty()) return refusal("user_not_in_channel");
+  const DecodedCall decoded = decode_call(call, *method);
+  if (!decoded.error.empty()) return reply(refusal(decoded.error));
+  if (setup_.rate_limits) {
+    const std::string channel = string_at(decoded.arguments, "channel");
+    const auto wait = limits_.take(now, call.method, channel.empty() ? grant->user : channel);
+    if (wait.count() > 0) return {429, wait, refusal("ratelimited").dump()};
   }
-  message.ts = next_ts(now);
-  message.user = kAppUser;
-  write(message, arguments);
-  json answer{{"ok", true}, {"channel", channel}};
-  if (ephemeral) {
-    answer["message_ts"] = message.ts;
-  } else {
-    answer["ts"] = message.ts;
-    answer["message"] = to_json(message, channel, true);
-    posted_.push_back({now, channel, message.ts, message.metadata});
+  if (!refusals_[call.method].empty()) return reply(refusal(refusals_[call.method]));
+  return reply(answer(now, call.method, *grant, decoded.arguments, decoded.image));
+}
+
+WebReply SlackWebApi::perform(crdt::WallTime now, std::string_view method, std::string arguments,
+                              std::string_view token, std::string image) {
+  ApiBody body = api_body(method, std::move(arguments));
+  return call(now, {std::string(method), bearer(token), std::string(body.content_type),
+                    std::move(body.bytes), std::move(image)});
+}
+
+json SlackWebApi::answer(crdt::WallTime now, const std::string& method, const TokenGrant& grant,
+                         const json& arguments, const std::string& image) {
+  if (method == "oauth.v2.access") return oauth_.access(now, arguments);
+  if (method == "auth.test") return identify(now, grant);
+  if (method == "auth.revoke") {
+    oauth_.revoke(now, grant.user);
+    return {{"ok", true}, {"revoked", true}};
   }
-  channels_[channel].push_back(std::move(message));
-  return answer;
+  if (method.starts_with("users.")) return users_.call(now, method, grant.user, arguments, image);
+  if (method.starts_with("views.")) return views_.call(now, method, arguments);
+  return answer_in_channel(now, method, arguments);
 }
 
-json SlackWebApi::update(const json& arguments) {
-  ChannelMessage* message = find(arguments, "ts");
-  if (message == nullptr) return refusal("message_not_found");
-  if (message->user != kAppUser) return refusal("cant_update_message");
-  if (auto no = refused(arguments)) return *std::move(no);
-  write(*message, arguments);
-  ++message->edits;
-  return {{"ok", true},
-          {"channel", slack::string_at(arguments, "channel")},
-          {"ts", message->ts},
-          {"text", message->text}};
+json SlackWebApi::identify(crdt::WallTime now, const TokenGrant& grant) const {
+  json out{{"ok", true},
+           {"url", setup_.base_url + "/"},
+           {"team", "Workspace"},
+           {"team_id", setup_.organization_install ? setup_.enterprise : setup_.team},
+           {"user", grant.is_bot() ? "muster" : grant.user},
+           {"user_id", grant.user},
+           {"is_enterprise_install", setup_.organization_install}};
+  if (grant.is_bot()) out["bot_id"] = kBotId;
+  if (!setup_.enterprise.empty()) out["enterprise_id"] = setup_.enterprise;
+  if (grant.expires > now) out["expires_in"] = unix_seconds(grant.expires) - unix_seconds(now);
+  return out;
 }
 
-json SlackWebApi::erase(const json& arguments) {
-  const ChannelMessage* message = find(arguments, "ts");
-  if (message == nullptr) return refusal("message_not_found");
-  if (message->user != kAppUser) return refusal("cant_delete_message");
-  const std::string channel = slack::string_at(arguments, "channel");
-  const std::string ts = message->ts;
-  std::erase_if(channels_[channel], [&](const ChannelMessage& one) { return one.ts == ts; });
-  return {{"ok", true}, {"channel", channel}, {"ts", ts}};
-}
-
-json SlackWebApi::pin(const json& arguments, bool pinned) {
-  ChannelMessage* message = find(arguments, "timestamp");
-  if (message == nullptr) return refusal("message_not_found");
-  if (message->pinned == pinned) return refusal(pinned ? "already_pinned" : "no_pin");
-  message->pinned = pinned;
-  return {{"ok", true}};
-}
-
-// Newest first, as many as fit a page.
-json SlackWebApi::history(const json& arguments) const {
-  const std::string channel = slack::string_at(arguments, "channel");
-  const std::string limit = slack::string_at(arguments, "limit");
-  std::size_t most = kPageUsual;
-  std::from_chars(limit.data(), limit.data() + limit.size(), most);
-  most = std::clamp<std::size_t>(most, 1, kPageMax);
-  const bool inclusive = is_true(arguments, "inclusive");
-  const std::string oldest = slack::string_at(arguments, "oldest");
-  const std::string latest = slack::string_at(arguments, "latest");
-  std::string before = slack::string_at(arguments, "cursor");
-  if (!before.empty() && !before.starts_with(kCursor)) return refusal("invalid_cursor");
-  if (!before.empty()) before.erase(0, kCursor.size());
-  const bool with_metadata = is_true(arguments, "include_all_metadata");
-
-  json page = json::array();
-  std::string last;
-  bool more = false;
-  const std::vector<ChannelMessage>& all = messages(channel);
-  for (auto message = all.rbegin(); message != all.rend(); ++message) {
-    const std::string& ts = message->ts;  // All are of one length: they compare as numbers do.
-    if (!message->seen_by.empty() || (!before.empty() && ts >= before)) continue;
-    if (!latest.empty() && (inclusive ? ts > latest : ts >= latest)) continue;
-    if (!oldest.empty() && (inclusive ? ts < oldest : ts <= oldest)) continue;
-    more = page.size() == most;
-    if (more) break;
-    page.push_back(to_json(*message, channel, with_metadata));
-    last = ts;
+WebReply SlackWebApi::download(crdt::WallTime now, std::string_view url,
+                               std::string_view authorization) const {
+  const HostedFile* file = files_.find(url);
+  if (file == nullptr) return {404, {}, "Not Found"};
+  if (file->is_private) {
+    const auto grant = oauth_.authenticate(now, authorization);
+    if (!grant || !grant->allows("files:read")) return {403, {}, "Forbidden"};
   }
-  json answer{{"ok", true}, {"messages", std::move(page)}, {"has_more", more}};
-  if (more) answer["response_metadata"] = {{"next_cursor", std::string(kCursor) + last}};
-  return answer;
+  return {200, {}, file->bytes};
 }
 
-void SlackWebApi::say(crdt::WallTime now, const std::string& channel, std::string user,
-                      std::string text) {
-  ChannelMessage message;
-  message.ts = next_ts(now);
-  message.user = std::move(user);
-  message.text = std::move(text);
-  channels_[channel].push_back(std::move(message));
+std::string SlackWebApi::bearer(std::string_view token) const {
+  if (token.empty()) token = token_;
+  return token.empty() ? "" : "Bearer " + std::string(token);
 }
 
-const std::vector<ChannelMessage>& SlackWebApi::messages(std::string_view channel) const {
-  static const std::vector<ChannelMessage> kNone;
-  const auto found = channels_.find(channel);
-  return found == channels_.end() ? kNone : found->second;
-}
-
-std::vector<std::string> SlackWebApi::channels() const {
-  std::vector<std::string> names;
-  for (const auto& [name, messages] : channels_) names.push_back(name);
-  return names;
-}
-
-ChannelMessage* SlackWebApi::find(const json& arguments, std::string_view field) {
-  const std::string ts = slack::string_at(arguments, field);
-  for (ChannelMessage& message : channels_[slack::string_at(arguments, "channel")]) {
-    if (message.ts == ts && message.seen_by.empty()) return &message;
-  }
-  return nullptr;
-}
-
-std::string SlackWebApi::next_ts(crdt::WallTime now) {
-  constexpr std::int64_t kSecond = 1'000'000;
-  last_ts_us_ = std::max<std::int64_t>(last_ts_us_ + 1, now.time_since_epoch().count());
-  char text[32];
-  std::snprintf(text, sizeof text, "%010lld.%06lld", static_cast<long long>(last_ts_us_ / kSecond),
-                static_cast<long long>(last_ts_us_ % kSecond));
-  return text;
+std::uint64_t SlackWebApi::calls(const std::string& method) const {
+  const auto found = calls_.find(method);
+  return found == calls_.end() ? 0 : found->second;
 }
 
 }  // namespace slack::fake

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "slack/inbound/request.h"
 #include "slack/text/form.h"
 
 namespace slack::fake {
@@ -53,10 +54,23 @@ std::string SlackWorkspace::pressed_body(const Typed& typed) {
 }
 
 SignedRequest SlackWorkspace::sign(const Typed& typed, crdt::WallTime now) {
-  const std::string body = typed.block_id.empty() ? typed_body(typed) : pressed_body(typed);
+  return sign_body(typed.block_id.empty() ? typed_body(typed) : pressed_body(typed), now);
+}
+
+SignedRequest SlackWorkspace::sign_body(std::string body, crdt::WallTime now) {
   const auto second = std::chrono::floor<std::chrono::seconds>(now.time_since_epoch());
   const std::string timestamp = std::to_string(second.count());
-  return {body, timestamp, signer_.sign(timestamp, body)};
+  std::string signature = signer_.sign(timestamp, body);
+  return {std::move(body), timestamp, std::move(signature)};
+}
+
+std::string SignedRequest::path() const {
+  if (body.starts_with('{')) return std::string(kEventsPath);
+  return std::string(body.starts_with("payload=") ? kInteractionsPath : kCommandsPath);
+}
+
+std::string SignedRequest::content_type() const {
+  return body.starts_with('{') ? "application/json" : "application/x-www-form-urlencoded";
 }
 
 crdt::RequestId SlackWorkspace::request_id(std::uint64_t trigger) {

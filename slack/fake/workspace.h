@@ -38,6 +38,10 @@ struct SignedRequest {
   std::string body;
   std::string timestamp;
   std::string signature;
+
+  // The route and the Content-Type that Slack uses for this body.
+  [[nodiscard]] std::string path() const;
+  [[nodiscard]] std::string content_type() const;
 };
 
 // What an answer means to the one who typed.
@@ -52,6 +56,8 @@ class SlackWorkspace {
   explicit SlackWorkspace(std::string_view signing_secret) : signer_(signing_secret) {}
 
   [[nodiscard]] SignedRequest sign(const Typed& typed, crdt::WallTime now);
+  // Signs an event's envelope, or a form from Client.
+  [[nodiscard]] SignedRequest sign_body(std::string body, crdt::WallTime now);
 
   [[nodiscard]] static crdt::RequestId request_id(std::uint64_t trigger);
   [[nodiscard]] static std::string document_key(std::string_view channel);

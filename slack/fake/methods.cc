@@ -1,0 +1,35 @@
+#include "slack/fake/methods.h"
+
+namespace slack::fake {
+
+const MethodInfo* find_method(std::string_view name) {
+  constexpr int kTier2 = 20;
+  constexpr int kTier3 = 50;
+  constexpr int kTier4 = 100;
+  static constexpr MethodInfo kKnown[] = {
+      {"auth.revoke", kTier3},
+      {"auth.test", kTier4},
+      {"chat.delete", kTier3, "chat:write"},
+      {"chat.postEphemeral", kTier4, "chat:write"},
+      {"chat.postMessage", 60, "chat:write"},  // Per channel.
+      {"chat.update", kTier3, "chat:write"},
+      {"conversations.history", kTier3, "channels:history", false},
+      {"oauth.v2.access", kTier4, "", false},
+      {"pins.add", kTier2, "pins:write"},
+      {"pins.remove", kTier2, "pins:write"},
+      {"users.deletePhoto", kTier2, "users.profile:write", false},
+      {"users.info", kTier4, "users:read", false},
+      {"users.profile.get", kTier4, "users.profile:read", false},
+      {"users.profile.set", kTier3, "users.profile:write"},
+      {"users.setPhoto", kTier2, "users.profile:write", false},
+      {"views.open", kTier4},
+      {"views.push", kTier4},
+      {"views.update", kTier4},
+  };
+  for (const MethodInfo& method : kKnown) {
+    if (method.name == name) return &method;
+  }
+  return nullptr;
+}
+
+}  // namespace slack::fake

@@ -1,0 +1,19 @@
+// The Web API methods that the fake Slack knows, from docs.slack.dev/reference/methods and the rate
+// limit tiers in slackapi/java-slack-sdk.
+#pragma once
+
+#include <string_view>
+
+namespace slack::fake {
+
+struct MethodInfo {
+  std::string_view name;
+  int per_minute = 0;
+  std::string_view scope{};  // Empty if any token may call it.
+  bool accepts_json = true;
+};
+
+// Returns nullptr for an unknown method.
+[[nodiscard]] const MethodInfo* find_method(std::string_view name);
+
+}  // namespace slack::fake

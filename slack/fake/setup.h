@@ -1,0 +1,25 @@
+// The settings of one fake Slack workspace and of the app in it.
+#pragma once
+
+#include <chrono>
+#include <string>
+
+namespace slack::fake {
+
+inline constexpr const char* kAppId = "A1";
+inline constexpr const char* kBotId = "BMUSTER";
+inline constexpr const char* kBotUserId = "UMUSTER";
+
+struct SlackSetup {
+  std::string team = "T1";
+  std::string enterprise{};           // The Enterprise Grid organization, if there is one.
+  bool organization_install = false;  // REQUIRES `enterprise`.
+  // The start of the URLs of avatars and files, without a trailing slash.
+  std::string base_url = "https://slack.test";
+  std::string client_id = "1.2";
+  std::string client_secret = "client-secret";
+  std::chrono::seconds token_lifetime{0};  // Zero disables token rotation. Slack uses 12 hours.
+  bool rate_limits = true;
+};
+
+}  // namespace slack::fake

@@ -1,0 +1,13 @@
+// Checks a modal against the limits in docs.slack.dev/reference/views and /reference/block-kit.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "crdt/base/result.h"
+
+namespace slack::fake {
+
+// The error names the first rule that the view breaks.
+[[nodiscard]] crdt::Result<void> check_modal(const nlohmann::json& view);
+
+}  // namespace slack::fake
