@@ -1,0 +1,29 @@
+// users.json and its fields: accepted input is canonical, and errors are safe to show.
+#include "slack/persona/input/users_file.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "slack/persona/input/emoji.h"
+#include "slack/text/utf8.h"
+#include "tests/fuzz/target.h"
+
+FUZZ_TARGET(users_file) {
+  namespace persona = slack::persona;
+  if (const auto emoji = persona::parse_emoji(bytes)) {
+    CHECK(emoji->find_first_of(" /%<>&`") == std::string::npos);
+    CHECK(persona::parse_emoji(*emoji) == emoji);
+  }
+  for (const auto allowed : {persona::Sources::kWeb, persona::Sources::kFiles}) {
+    const auto file = persona::parse_users_file(bytes, allowed);
+    if (!file) {
+      const std::string error = file.error().message;
+      CHECK(!error.empty() && error.size() < 1'000 && slack::to_valid_utf8(error) == error);
+      CHECK(std::none_of(error.begin(), error.end(), [](unsigned char c) { return c < ' '; }));
+      continue;
+    }
+    nlohmann::json written = {{"team", file->team}, {"users", nlohmann::json::object()}};
+    for (const auto& [id, entry] : file->users) written["users"][id] = persona::user_json(entry);
+    CHECK(persona::parse_users_file(written.dump(), allowed) == file);
+  }
+}
