@@ -72,6 +72,10 @@ Operators
   admins are granted and revoked, channels forgotten, old exports imported. --members 3 has it so in
   every run, with three nodes at the start; the others join.
 
+Personas
+  In some runs, users also connect the app and change their status, name and photo. --personas 4
+  makes that the main workload of every run, with four users. --personas 0 turns it off.
+
 Examples
   muster-sim --seed 7                            one run, in full words
   muster-sim --seed 1 --seeds 500 --twice        each seed in two processes, compared
@@ -279,6 +283,8 @@ void add_options(CLI::App& app, Arguments& to) {
   app.add_option("--members", to.members,
                  "operators run the cluster, and so many nodes belong to it at first")
       ->check(CLI::Range(kMembersMin, kNodesMax));
+  app.add_option("--personas", to.personas, "users of the persona workload; default: by seed")
+      ->check(CLI::Range(std::uint64_t{0}, kPersonasMax));
   app.add_option("--faults", to.faults, "what may break; default: default");
   app.add_option("--store", to.store, "what nodes keep their state in: memory (default) or lmdb");
   app.add_option("--replay", to.replay, "run the plan in this file")->check(CLI::ExistingFile);

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "simulation/core/node_clock.h"
-#include "slack/outbound/api_body.h"
+#include "slack/fake/picture.h"
 #include "slack/text/json_reader.h"
 
 namespace simulation {
@@ -22,6 +22,10 @@ constexpr Duration kDecided = 100ms;  // What a node had decided by then leaves 
 
 // Picks one of the errors that Slack documents for `method`.
 std::string_view pick_error(std::string_view method, std::uint64_t choice) {
+  // A permanent error would rightly end the work on a profile.
+  if (method.starts_with("users.") || method.starts_with("oauth.")) {
+    return choice % 2 == 0 ? "internal_error" : "service_unavailable";
+  }
   if (method == "chat.update" && choice % 3 == 0) {
     return choice % 2 == 0 ? "edit_window_closed" : "update_failed";
   }
@@ -90,13 +94,11 @@ void ApiNetwork::call(NodeIndex from, std::uint64_t mind, node::ApiCall call, On
     if (fate == Fate::kLost) return;
     out += dice.between(0us, kDoneWithin - kWayMax);  // It lay somewhere on the way.
   }
-  scheduler_.after(out, [this, call = std::move(call), fate, back, on_answer] {
-    arrive(call, fate, back, on_answer);
-  });
+  scheduler_.after(out, [this, sent = ExecutedCall{from, mind, now, std::move(call)}, fate, back,
+                         on_answer]() mutable { arrive(std::move(sent), fate, back, on_answer); });
 }
 
-void ApiNetwork::arrive(const node::ApiCall& call, Fate fate, Duration back,
-                        const OnAnswer& on_answer) {
+void ApiNetwork::arrive(ExecutedCall sent, Fate fate, Duration back, const OnAnswer& on_answer) {
   slack::fake::WebReply reply;
   switch (fate) {
     case Fate::kLimited: {
@@ -106,7 +108,7 @@ void ApiNetwork::arrive(const node::ApiCall& call, Fate fate, Duration back,
       break;
     }
     case Fate::kFailedDone:
-      static_cast<void>(perform(call));
+      static_cast<void>(perform(sent));
       [[fallthrough]];
     case Fate::kFailed:
       coverage_.reach(Mark::kCallFailed);
@@ -114,7 +116,7 @@ void ApiNetwork::arrive(const node::ApiCall& call, Fate fate, Duration back,
       break;
     case Fate::kError: {
       coverage_.reach(Mark::kCallRefused);
-      const auto error = pick_error(call.method, static_cast<std::uint64_t>(back.count()));
+      const auto error = pick_error(sent.call.method, static_cast<std::uint64_t>(back.count()));
       reply.body = nlohmann::json{{"ok", false}, {"error", error}}.dump();
       break;
     }
@@ -122,24 +124,45 @@ void ApiNetwork::arrive(const node::ApiCall& call, Fate fate, Duration back,
       reply.status = 0;
       break;
     case Fate::kLostDone:
-      static_cast<void>(perform(call));
+      static_cast<void>(perform(sent));
       return;  // Its end is on its way already.
     default:
       coverage_.reach(Mark::kCallAnswered);
-      reply = perform(call);
+      sent.answered = scheduler_.now() + back;
+      reply = perform(sent);
   }
-  scheduler_.after(back, [on_answer, id = call.call, reply = std::move(reply)]() mutable {
-    on_answer({id, reply.status, reply.retry_after, std::move(reply.body), reply.status == 0});
-  });
+  node::ApiAnswer answer{sent.call.call, reply.status, reply.retry_after, std::move(reply.body),
+                         reply.status == 0};
+  if (!answer.unsent)
+    answer.date = kRunBegins + std::chrono::floor<std::chrono::seconds>(scheduler_.now());
+  scheduler_.after(
+      back, [on_answer, answer = std::move(answer)]() mutable { on_answer(std::move(answer)); });
 }
 
-slack::fake::WebReply ApiNetwork::perform(const node::ApiCall& call) {
-  slack::ApiBody body = slack::api_body(call.method, call.body);
-  slack::fake::WebReply reply = slack_.call(
-      kRunBegins + scheduler_.now(), {std::string(call.method), std::string("Bearer ") + kToken,
-                                      std::string(body.content_type), std::move(body.bytes)});
+slack::fake::WebReply ApiNetwork::perform(ExecutedCall& sent) {
+  const node::ApiCall& call = sent.call;
+  slack::fake::WebReply reply =
+      slack_.perform(kRunBegins + scheduler_.now(), call.method, call.body, call.token, call.image);
   if (reply.status == 429) ++limits_met_;
+  if (observer_) {
+    sent.response = reply.body;
+    observer_(sent);
+  }
   return reply;
+}
+
+void ApiNetwork::fetch(NodeIndex from, node::PictureCall call,
+                       std::function<void(node::PictureAnswer)> on_answer) {
+  const bool local = call.job.origin == slack::PictureOrigin::kUpload;
+  const Fate fate = local ? Fate::kReached : draw_fate(from);
+  node::PictureAnswer answer{call.call, {.error = "the download failed", .temporary = true}};
+  if (fate == Fate::kReached) {
+    answer.outcome =
+        slack::fake::fetch_picture(slack_, kRunBegins + scheduler_.now(), call.job, call.token);
+  }
+  const Duration takes =
+      fate == Fate::kLost ? kTimeout : 2 * (kWayMin + dice_[from].exponential(kWayMean));
+  scheduler_.after(takes, [on_answer = std::move(on_answer), answer] { on_answer(answer); });
 }
 
 void ApiNetwork::check_manners(Duration length, Verdict& verdict) const {

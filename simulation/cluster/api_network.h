@@ -8,6 +8,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -31,6 +32,16 @@ struct SlackWeather {
   std::uint64_t error_percent = 0;    // Refused with an error code, and not executed.
 };
 
+// A call that Slack has executed.
+struct ExecutedCall {
+  NodeIndex from = 0;
+  std::uint64_t mind = 0;
+  Time sent{};
+  node::ApiCall call;
+  std::string response{};
+  std::optional<Time> answered{};  // When the response reaches the node. Absent if it is lost.
+};
+
 class ApiNetwork {
  public:
   static constexpr const char* kToken = "xoxb-simulation";
@@ -43,6 +54,12 @@ class ApiNetwork {
 
   // `mind` tells what the node knows now from what it knew before it was started anew.
   void call(NodeIndex from, std::uint64_t mind, node::ApiCall call, OnAnswer on_answer);
+  // Downloads and converts a picture. Downloads fail in the same weather as calls.
+  void fetch(NodeIndex from, node::PictureCall call,
+             std::function<void(node::PictureAnswer)> on_answer);
+  void observe(std::function<void(const ExecutedCall&)> observer) {
+    observer_ = std::move(observer);
+  }
 
   [[nodiscard]] slack::fake::SlackWebApi& slack() { return slack_; }
   [[nodiscard]] SlackWeather& weather(NodeIndex node) { return weather_[node]; }
@@ -60,17 +77,18 @@ class ApiNetwork {
   enum class Fate { kReached, kLimited, kFailed, kFailedDone, kLost, kLostDone, kRefused, kError };
 
   [[nodiscard]] Fate draw_fate(NodeIndex from);
-  void arrive(const node::ApiCall& call, Fate fate, Duration back, const OnAnswer& on_answer);
+  void arrive(ExecutedCall sent, Fate fate, Duration back, const OnAnswer& on_answer);
   // What Slack limits: a method, or messages in a channel.
   using Limited = std::tuple<NodeIndex, std::uint64_t, std::string>;
   [[nodiscard]] static std::string limited_by(const node::ApiCall& call);
-  [[nodiscard]] slack::fake::WebReply perform(const node::ApiCall& call);
+  [[nodiscard]] slack::fake::WebReply perform(ExecutedCall& sent);
 
   Scheduler& scheduler_;
   Coverage& coverage_;
   slack::fake::SlackWebApi slack_{kToken};
   std::vector<SlackWeather> weather_;
   std::vector<Dice> dice_;
+  std::function<void(const ExecutedCall&)> observer_;
   std::uint64_t calls_ = 0;
   std::uint64_t limits_met_ = 0;
   struct Hush {

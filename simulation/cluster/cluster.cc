@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "crdt/base/check.h"
+#include "simulation/cluster/cluster_node.h"
 #include "simulation/core/event_words.h"
 
 namespace simulation {
@@ -18,53 +19,6 @@ constexpr std::size_t kWokenMax = 100;  // For one moment: once is enough, or tw
 constexpr Duration kStartedAgain = 5s;  // A process that ended, by whoever looks after it.
 
 }  // namespace
-
-struct Cluster::Node final : node::Performer {
-  // Called from within a batch: the work leaves when the commit is over.
-  void perform(node::Effects&& effects) override { work.emplace_back(std::move(effects)); }
-  void drop_links() override {
-    ++rebuilds;
-    work.emplace_back(DropLinks{});
-  }
-  void drop_exchanges(node::ExchangeId first_kept) override {
-    work.emplace_back(DropExchanges{first_kept});
-  }
-
-  NodeIndex index = 0;
-  node::ReplicaConfig config;
-  std::unique_ptr<Disk> disk;
-  std::unique_ptr<Disk> copy;  // Made when it is first read while the node is down.
-  NodeClock clock;
-  Dice dice;
-  std::unique_ptr<node::Store> store;  // Of its process; over the copy where there is none.
-  std::unique_ptr<node::Driver> driver;
-  std::vector<Work> work;
-  std::map<node::ExchangeId, OnReply> waiting;
-  Duration commit_mean{};
-  std::uint64_t starts = 0;
-  std::uint64_t rebuilds = 0;         // Of its Replica, by its driver.
-  std::uint64_t started_as = 0;       // Which of its starts draws what this life draws.
-  std::uint64_t rebuilds_before = 0;  // This life.
-  std::uint64_t losses = 0;
-  std::uint64_t life = 0;  // Tells what an earlier life scheduled from what this one did.
-  bool host_up = true;
-  bool retired = false;
-  Place place = Place::kEmpty;
-  Program program;
-  bool retires = false;  // With the next death within a batch.
-  bool unreadable = false;
-  bool turn_due = false;
-  Time busy_until{};
-  Time paused_until{};
-  std::optional<Time> wake_due;
-  crdt::Instant woken_for{};
-  std::size_t woken = 0;  // For that moment, one time after another.
-  std::size_t queued = 0;
-  bool dies_before_effects = false;
-  Duration down_for{};  // After a planned death.
-
-  explicit Node(const Options& options, NodeIndex i) : index(i), dice(options.seed, "node", i) {}
-};
 
 Cluster::Cluster(const Options& options, Scheduler& scheduler, Trace& trace, Coverage& coverage,
                  Storage storage)
@@ -152,6 +106,10 @@ bool Cluster::busy(NodeIndex node) const {
 }
 
 std::uint64_t Cluster::incarnation(NodeIndex node) const { return nodes_[node]->losses; }
+
+std::uint64_t Cluster::mind(NodeIndex node) const {
+  return nodes_[node]->life + nodes_[node]->rebuilds;
+}
 
 std::uint64_t Cluster::replicas() const {
   std::uint64_t sum = 0;
@@ -422,12 +380,16 @@ void Cluster::perform(Node& node, node::Effects&& effects) {
     note(node, "dials", dial.address);
     network_.dial(node.index, static_cast<NodeIndex>(dial.address.front() - 'a'), dial.address);
   }
+  const auto on_answer = [this, &node, life = node.life](auto answer) {
+    if (node.life == life) submit(node, std::move(answer));
+  };
   for (node::ApiCall& call : effects.calls) {
     note(node, "calls Slack", call.body);
-    api_.call(node.index, node.life + node.rebuilds, std::move(call),
-              [this, &node, life = node.life](auto answer) {
-                if (node.life == life) submit(node, std::move(answer));
-              });
+    api_.call(node.index, mind(node.index), std::move(call), on_answer);
+  }
+  for (node::PictureCall& call : effects.pictures) {
+    note(node, "fetches a picture", call.job.source);
+    api_.fetch(node.index, std::move(call), on_answer);
   }
   for (node::Notice& notice : effects.notices) {
     note(node, "notes", notice.text);

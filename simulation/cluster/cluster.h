@@ -71,6 +71,8 @@ class Cluster final : private NetworkUser {
   // Grows with each loss of its store's contents: what was seen on a node in one incarnation can be
   // relied on in the same one.
   [[nodiscard]] std::uint64_t incarnation(NodeIndex node) const;
+  // Grows whenever the node loses its memory: with a crash, or a Replica that is rebuilt.
+  [[nodiscard]] std::uint64_t mind(NodeIndex node) const;
 
   // --- who belongs to it ---
   // A node with an empty disk's keys and configuration. REQUIRES that the machine is down.

@@ -77,9 +77,28 @@ enum class Mark {
   kCallRefused,
   kCallLost,
   kCallDoneUnanswered,
+  kConsentGiven,
+  kPairSavedInModal,
+  kTokenRefreshed,
+  kRefreshLost,
+  kEventDelayed,
+  kEventDuplicated,
+  kEventLost,
+  kEventRetried,
+  kQueueFull,
+  kBothQueuesFull,
+  kStatusExpired,
+  kPersonaApplied,
+  kOwnRestored,
+  kPersonaChangedByHand,
+  kHandChangeRaced,
+  kFullPairChecked,
+  kHalfPairChecked,
+  kDefaultPairChecked,
+  kPersonaDataLost,
 };
 
-inline constexpr std::size_t kMarks = static_cast<std::size_t>(Mark::kCallDoneUnanswered) + 1;
+inline constexpr std::size_t kMarks = static_cast<std::size_t>(Mark::kPersonaDataLost) + 1;
 
 [[nodiscard]] std::string_view name_of(Mark mark);
 

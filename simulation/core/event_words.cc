@@ -10,9 +10,9 @@ constexpr std::size_t kSealBytes = 16;
 
 std::string_view kind_of(const node::Event& event) {
   static constexpr std::array<std::string_view, std::variant_size_v<node::Event>> kNames{
-      "is asked",        "loses a client",  "gets a link", "gets bytes",
-      "loses a link",    "dialled in vain", "hears Slack", "wakes",
-      "measures itself", "drains",          "ends a batch"};
+      "is asked",        "loses a client",  "gets a link",  "gets bytes",
+      "loses a link",    "dialled in vain", "hears Slack",  "wakes",
+      "measures itself", "drains",          "ends a batch", "gets a picture"};
   return kNames[event.index()];
 }
 
@@ -26,6 +26,9 @@ std::string_view bytes_of(const node::Event& event) {
   if (const auto* closed = std::get_if<node::LinkClosed>(&event)) return closed->reason;
   if (const auto* failed = std::get_if<node::DialFailed>(&event)) return failed->address;
   if (const auto* answer = std::get_if<node::ApiAnswer>(&event)) return answer->body;
+  if (const auto* answer = std::get_if<node::PictureAnswer>(&event)) {
+    return answer->outcome.picture.bytes;
+  }
   return {};
 }
 

@@ -105,6 +105,11 @@ void for_each_option(Subject& options, Field field) {
   duration("keep_us", options.keep);
   field("mesh_max", options.mesh_max);
   field("slack_calls", options.slack_calls);
+  if (std::is_const_v<Subject> && options.personas == 0) return;  // Not printed, but parsed.
+  field("personas", options.personas);
+  field("persona_queue", options.persona_queue);
+  field("event_fault_percent", options.event_fault_percent);
+  duration("token_lifetime_us", options.token_lifetime);
 }
 
 bool in_range(const Options& options) {
@@ -114,7 +119,9 @@ bool in_range(const Options& options) {
          options.command_every > 0us && options.fault_every > 0us && options.people > 0 &&
          options.channels > 0 && options.mesh_max > 0 && options.offer_after > 0us &&
          options.offer_rows > 0 && options.walk_after > 0us && options.compare_every > 0us &&
-         (options.keep == 0us || options.keep >= 3min) && options.slack_calls <= 1;
+         (options.keep == 0us || options.keep >= 3min) && options.slack_calls <= 1 &&
+         options.personas <= kPersonasMax && options.persona_queue > 0 &&
+         (options.personas == 0 || options.slack_calls == 1);
 }
 
 }  // namespace

@@ -118,6 +118,10 @@ struct Options {
   Duration keep{};
   std::uint64_t mesh_max = 32;  // Of more nodes, each links with a few (gossip/protocol/config.h).
   std::uint64_t slack_calls = 1;  // Whether nodes have a token for Slack's Web API; 0 or 1.
+  std::uint64_t personas = 0;  // Users of the persona workload. The next three need at least one.
+  std::uint64_t persona_queue = 10;       // The size of the queue and of the dead-letter queue.
+  std::uint64_t event_fault_percent = 0;  // Of Slack's events: delayed, duplicated or lost.
+  Duration token_lifetime{};              // Zero disables token rotation.
   StoreKind store = StoreKind::kMemory;
   std::set<FaultKind> faults;
 
@@ -128,6 +132,8 @@ struct Options {
 inline constexpr std::uint64_t kNodesMax = 26;  // A letter each, and gossip's own limit is 33.
 // Of a roster: one keeps its disk and stays, and somebody else has what people are told is stored.
 inline constexpr std::uint64_t kMembersMin = 2;
+inline constexpr std::uint64_t kPersonasMax =
+    20;  // More would exceed Slack's rate limit for photos.
 inline constexpr Duration kLengthMax = 24h;
 
 // Where records are kept for minutes, nobody may send anything again after more than this: in

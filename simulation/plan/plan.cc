@@ -5,6 +5,7 @@
 #include "simulation/core/dice.h"
 #include "simulation/plan/orders.h"
 #include "simulation/plan/people.h"
+#include "simulation/plan/personas.h"
 
 namespace simulation {
 namespace {
@@ -112,7 +113,7 @@ std::string with_nodes(std::string_view words, const std::vector<NodeIndex>& nod
 }  // namespace
 
 Plan draw_plan(const Options& options) {
-  Plan plan{options, draw_commands(options), draw_faults(options), {}};
+  Plan plan{options, draw_commands(options), draw_faults(options), {}, draw_persona_steps(options)};
   if (options.members > 0) draw_orders(plan);
   return plan;
 }
@@ -154,7 +155,8 @@ std::string words_of(const Command& command) {
 }
 
 std::size_t events_of(const Plan& plan) {
-  std::size_t events = plan.commands.size() + plan.orders.size() + plan.faults.size();
+  std::size_t events =
+      plan.commands.size() + plan.orders.size() + plan.faults.size() + plan.personas.size();
   for (const Command& command : plan.commands) events += command.doubles.size();
   return events;
 }

@@ -104,11 +104,38 @@ inline constexpr std::uint64_t kGoneWhileTelling = 4;
 // Whether it takes nodes away for good, and not only what they say or hear.
 [[nodiscard]] bool falls_silent(const Fault& fault);
 
+enum class PersonaAction {
+  kOnboard,  // An operator sets a pair, with a picture by URL.
+  kEdit,     // The user sets a pair in the modal, with an uploaded picture.
+  kRemove,
+  kConsent,  // Starts on `node`. The callback goes to the next node.
+  kPause,
+  kResume,
+  kDisconnect,
+  kStatus,
+  kName,
+  kPhoto,
+};
+
+struct PersonaStep {
+  PersonaAction action = PersonaAction::kStatus;
+  Time at{};
+  std::string user;
+  NodeIndex node = 0;
+  std::string emoji{};  // Of a status or a pair. "default" names the default pair.
+  std::string name{};
+  std::string photo{};  // A label that stands for a picture.
+  Duration lasts{};     // Until a status expires. Zero means never.
+
+  bool operator==(const PersonaStep&) const = default;
+};
+
 struct Plan {
   Options options;
   std::vector<Command> commands;
   std::vector<Fault> faults;
   std::vector<Order> orders;
+  std::vector<PersonaStep> personas{};
 
   bool operator==(const Plan&) const = default;
 };
@@ -126,7 +153,7 @@ struct Plan {
 [[nodiscard]] std::string to_text(const Plan& plan);
 [[nodiscard]] crdt::Result<Plan> parse_plan(std::string_view text);
 
-// What happens in it: commands, their second deliveries, orders and faults.
+// What happens in it: commands, their second deliveries, orders, persona steps and faults.
 [[nodiscard]] std::size_t events_of(const Plan& plan);
 
 }  // namespace simulation

@@ -5,6 +5,7 @@
 #include "gossip/crypto/node_signature.h"
 #include "gossip/roster/entry.h"
 #include "simulation/core/dice.h"
+#include "slack/fake/setup.h"
 
 namespace simulation {
 namespace {
@@ -49,6 +50,22 @@ gossip::Member founder(const Setup& setup, NodeIndex node) {
           1};
 }
 
+gossip::PreSharedKey cluster_secret_of(std::uint64_t seed) {
+  gossip::PreSharedKey secret;
+  Dice(seed, "cluster secret").rng().fill(secret.bytes);
+  return secret;
+}
+
+void enable_personas(const Options& options, node::ReplicaConfig& config) {
+  const slack::fake::SlackSetup workspace;
+  config.app.client_id = workspace.client_id;
+  config.app.client_secret = workspace.client_secret;
+  config.app.public_url = "https://muster.test";
+  config.app.workspaces = {workspace.team};
+  config.app.personas = {options.persona_queue, options.persona_queue, kPersonaSweep};
+  if (!config.gossip.cluster_secret) config.gossip.cluster_secret = cluster_secret_of(options.seed);
+}
+
 }  // namespace
 
 gossip::PrivateKey identity_of(std::uint64_t seed, NodeIndex node, std::uint64_t folder) {
@@ -65,8 +82,7 @@ std::vector<std::optional<Setup>> first_setups(const Options& options) {
   if (options.members == 0) return configured(options);
   const gossip::SigningSeed by = operator_seed(options.seed);
   Setup shared;
-  Dice dice(options.seed, "cluster secret");
-  dice.rng().fill(shared.cluster_secret.emplace().bytes);
+  shared.cluster_secret = cluster_secret_of(options.seed);
   shared.operators = {verify_key_of(by)};
   std::vector<std::optional<Setup>> setups(options.nodes);
   for (NodeIndex node = 0; node < options.members; ++node) {
@@ -114,6 +130,7 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   gossip.roster = setup.roster;
   gossip.cluster_secret = setup.cluster_secret;
   if (!setup.operators.empty()) gossip.address = name_of(node);
+  if (options.personas > 0) enable_personas(options, config);
   if (options.keep == 0us) return config;
   config.retention.keep = duration_cast<std::chrono::seconds>(options.keep);
   config.retention.step = kHorizonStep;

@@ -25,6 +25,8 @@ inline constexpr const char* kOperatorToken = "operator.simulation";
 // Slack's secret in every run.
 inline constexpr const char* kSigningSecret = "secret";
 
+inline constexpr std::chrono::seconds kPersonaSweep{120};
+
 inline constexpr const char* kClusterName = "simulation";
 
 struct Setup {

@@ -6,6 +6,7 @@
 //   0:14.000000 press trigger=14 user=U3 channel=C2 looked=0:05.000000 to=a doubles= text=done 3
 //   0:20.000000 fault partition for=0:20.000000 nodes=a,c amount=0 salt=77
 //   0:21.000000 order join about=d token=t1 to=a,b
+//   0:22.000000 persona onboard user=UP1 to=a emoji=:house: name=Home photo=house
 //
 // '*' marks a delivery with a signature of its own, '@' one that comes so much later. Lines that
 // begin with '#' are remarks. By hand, trigger, doubles, amount and salt may be left out.
@@ -15,6 +16,7 @@
 #include <set>
 
 #include "crdt/base/number_in.h"
+#include "simulation/plan/personas.h"
 #include "simulation/plan/plan.h"
 #include "slack/fake/workspace.h"
 
@@ -62,6 +64,11 @@ std::string line_of(const Order& order) {
   std::string text = to_text(order.at) + " order ";
   text += all_orders()[static_cast<std::size_t>(order.kind)].name;
   return text + " about=" + order.about + " token=" + order.token + " to=" + peers;
+}
+
+std::string line_of(const PersonaStep& step) {
+  return to_text(step.at) + " persona " + std::string(info_of(step.action).name) +
+         " user=" + step.user + arguments_of(step);
 }
 
 std::string_view take(std::string_view& text, char until) {
@@ -244,13 +251,40 @@ crdt::Result<void> parse_order(Time at, std::string_view line, Plan& plan) {
   return in.end();
 }
 
+crdt::Result<void> parse_persona_step(Time at, std::string_view line, Plan& plan) {
+  const std::string_view name = take(line, ' ');
+  const auto actions = all_persona_actions();
+  const auto info = std::find_if(actions.begin(), actions.end(),
+                                 [&](const auto& known) { return known.name == name; });
+  if (info == actions.end()) {
+    return crdt::Error("there is no persona step called \"" + std::string(name) + "\"");
+  }
+  Reader in(line, plan.options.nodes);
+  PersonaStep step{info->action, at, std::string(in.take("user"))};
+  bool known = false;
+  for (std::uint64_t i = 0; i < plan.options.personas; ++i) known |= step.user == persona_user(i);
+  if (!known) in.complain("is unknown: the option personas=N adds UP1 to UPN", "user", step.user);
+  if (info->is_request) {
+    const std::string_view to = in.take("to");
+    const auto node = parse_node(to, plan.options.nodes);
+    if (!node) in.complain("is not a node", "to", to);
+    step.node = node.value_or(0);
+  }
+  if (in.has("emoji") || step.action <= PersonaAction::kRemove) step.emoji = in.take("emoji");
+  if (in.has("name")) step.name = in.take("name");
+  if (in.has("photo")) step.photo = in.take("photo");
+  if (in.has("for")) step.lasts = in.time("for");
+  plan.personas.push_back(std::move(step));
+  return in.end();
+}
+
 crdt::Result<void> parse_line(std::string_view line, Plan& plan,
                               std::set<std::uint64_t>& triggers) {
   const std::string_view time = take(line, ' ');
   const auto at = parse_time(time);
   if (!at) return crdt::Error("\"" + std::string(time) + "\" is no time like 0:20.000000");
   const std::string_view kind = take(line, ' ');
-  const Time over = plan.options.length + (kind == "fault" ? 0s : kStay);
+  const Time over = plan.options.length + (kind == "fault" || kind == "persona" ? 0s : kStay);
   if (*at > over) {
     return crdt::Error("too late: the run is over at " + to_text(plan.options.length) +
                        ", as its options say (length_us)");
@@ -259,9 +293,10 @@ crdt::Result<void> parse_line(std::string_view line, Plan& plan,
     return parse_command(*at, line, kind == "press", plan, triggers);
   }
   if (kind == "fault") return parse_fault(*at, line, plan);
+  if (kind == "persona") return parse_persona_step(*at, line, plan);
   if (kind == "order" && plan.options.members > 0) return parse_order(*at, line, plan);
   if (kind == "order") return crdt::Error("only a run with members=2 or more has operators");
-  return crdt::Error("\"" + std::string(kind) + "\" is no command, press, order or fault");
+  return crdt::Error("\"" + std::string(kind) + "\" is no command, press, order, persona or fault");
 }
 
 }  // namespace
@@ -271,6 +306,7 @@ std::string to_text(const Plan& plan) {
   for (const Fault& fault : plan.faults) lines.emplace_back(fault.at, line_of(fault));
   for (const Order& order : plan.orders) lines.emplace_back(order.at, line_of(order));
   for (const Command& command : plan.commands) lines.emplace_back(command.at, line_of(command));
+  for (const PersonaStep& step : plan.personas) lines.emplace_back(step.at, line_of(step));
   std::stable_sort(lines.begin(), lines.end(),
                    [](const auto& a, const auto& b) { return a.first < b.first; });
   std::string text = std::string(kOptions) + to_text(plan.options) + "\n";

@@ -28,6 +28,7 @@ class Shrinker {
     std::size_t before = 0;
     do {
       before = size();
+      keep_one_persona_user();
       keep_one_channel();
       thin_named(&Command::channel);
       thin_named(&Command::user);
@@ -35,6 +36,7 @@ class Shrinker {
       thin([](Plan& plan) -> std::vector<Order>& { return plan.orders; });
       drop_nodes();
       thin([](Plan& plan) -> std::vector<Command>& { return plan.commands; });
+      thin([](Plan& plan) -> std::vector<PersonaStep>& { return plan.personas; });
       simplify();
     } while (size() < before && best_.tries < kTriesMax);
     return std::move(best_);
@@ -82,8 +84,18 @@ class Shrinker {
     std::erase_if(plan.commands, [&](const Command& command) { return command.at > end; });
     std::erase_if(plan.faults, [&](const Fault& fault) { return fault.at > end; });
     std::erase_if(plan.orders, [&](const Order& order) { return order.at > end; });
+    std::erase_if(plan.personas, [&](const PersonaStep& step) { return step.at > end; });
     take(std::move(plan));
     end_sooner();
+  }
+
+  // A persona failure names its user, and rarely needs incident commands.
+  void keep_one_persona_user() {
+    Plan plan = best_.plan;
+    std::erase_if(plan.personas,
+                  [&](const PersonaStep& step) { return !names(best_.failure.detail, step.user); });
+    if (!plan.personas.empty()) plan.commands.clear();
+    take(std::move(plan));
   }
 
   // Most failures are one document's, and tell which.
@@ -159,6 +171,7 @@ class Shrinker {
         for (Delivery& delivery : command.attempts) delivery.node %= nodes;
         for (Delivery& delivery : command.doubles) delivery.node %= nodes;
       }
+      for (PersonaStep& step : plan.personas) step.node %= nodes;
       for (Fault& fault : plan.faults) {
         std::erase_if(fault.nodes, [&](NodeIndex node) { return node >= nodes; });
       }
@@ -178,6 +191,9 @@ class Shrinker {
     plan = best_.plan;
     for (Command& command : plan.commands) command.attempts.resize(1);
     take(std::move(plan));
+    plan = best_.plan;
+    plan.options.event_fault_percent = 0;
+    take(std::move(plan));
     close_gaps();
     end_sooner();
   }
@@ -189,6 +205,7 @@ class Shrinker {
     for (const Command& command : plan.commands) moments.insert(command.at);
     for (const Fault& fault : plan.faults) moments.insert(fault.at);
     for (const Order& order : plan.orders) moments.insert(order.at);
+    for (const PersonaStep& step : plan.personas) moments.insert(step.at);
     const auto earlier = [&](Time at) {
       Duration out{};
       Time before{};
@@ -202,6 +219,7 @@ class Shrinker {
     for (Command& command : plan.commands) command.at = earlier(command.at);
     for (Fault& fault : plan.faults) fault.at = earlier(fault.at);
     for (Order& order : plan.orders) order.at = earlier(order.at);
+    for (PersonaStep& step : plan.personas) step.at = earlier(step.at);
     take(std::move(plan));
   }
 
@@ -210,6 +228,7 @@ class Shrinker {
     Time last{};
     for (const Command& command : plan.commands) last = std::max(last, command.at);
     for (const Order& order : plan.orders) last = std::max(last, order.at);
+    for (const PersonaStep& step : plan.personas) last = std::max(last, step.at);
     for (const Fault& fault : plan.faults) {
       if (fault.kind != FaultKind::kBroken) last = std::max(last, fault.at + fault.lasts);
     }

@@ -6,7 +6,6 @@
 #include <stdexcept>
 
 #include "crdt/base/check.h"
-#include "gossip/swim/membership.h"
 #include "simulation/check/archive.h"
 #include "simulation/check/beliefs.h"
 #include "simulation/check/boards.h"
@@ -18,41 +17,15 @@
 #include "simulation/cluster/shared_secrets.h"
 #include "simulation/disk/journaled_disk.h"
 #include "simulation/disk/lmdb_disk.h"
+#include "simulation/run/bounds.h"
 #include "simulation/run/diagram_watch.h"
 #include "simulation/run/liars.h"
 #include "simulation/run/operators.h"
+#include "simulation/run/persona_audit.h"
 #include "simulation/run/traffic.h"
 
 namespace simulation {
 namespace {
-
-constexpr Duration kCheckEvery = 100s;  // A checker at one node while the run goes on.
-constexpr Duration kErased = 15s;       // After a move: 256 rows each quarter of a second.
-constexpr Duration kPoll = 100ms;       // For convergence.
-// From equal stores to quiet ones: acknowledgements; and a link that was silent when all was healed
-// is missed when its peer is probed over it, whose turn comes every second period, and 4 s later,
-// takes 2 s to be dialled again, and the new one is talked over. A slow peer's periods are longer.
-constexpr Duration kSettle = 25s;
-constexpr Duration kProbedEvery = 2 * gossip::Membership::kPeriod;  // Times the other peers.
-constexpr Duration kQuiet = 10s;  // Watched for stores that still change.
-// After the quiet every link was probed. Where a remainder stays broken, a peer may be doubted on
-// its word at any time; refuting takes a round of news or two.
-constexpr Duration kBelieveMax = 10s;
-constexpr Duration kToldMax = 30s;  // A peer that was away is linked within ten.
-// Where dots were minted twice: two comparisons, a minute apart at most, and two new runs.
-constexpr Duration kHealMax = 5min;
-constexpr Duration kOrdersMax = 2min;  // For the last orders to be carried out after healing.
-constexpr Duration kInspected = 6s;
-// Slack pins 20 messages a minute; where 200 channels have their first board only now, ten minutes.
-constexpr Duration kBoardsMax = 30min;
-constexpr Duration kBoardsPoll = 5s;
-constexpr Duration kBoardsRest = 1min;  // Longer than anybody waits for an answer of Slack's.
-constexpr Duration kTrafficMax = 60s;   // For the last commands to be answered after healing.
-// A link's end and second: where there are two peers, 1.25 probes and as many answers, sealed.
-constexpr std::uint64_t kQuietBytesMax = 150;
-constexpr std::uint64_t kQueueMax = 8'192;  // Of events: far above what a second brings.
-constexpr std::uint64_t kBytesFixed = 256 << 10;
-constexpr std::uint64_t kBytesPerChange = 24 << 10;  // Stored: document, log, records, marks.
 
 class Runner {
  public:
@@ -71,6 +44,9 @@ class Runner {
         cursors_(plan.options.seed, cluster_, archive_, nemesis_),
         beliefs_(cluster_, [this](Duration time) { return pass(time), good(); }),
         liars_(plan, scheduler_, coverage_, verdict_),
+        personas_(plan, cluster_, scheduler_, coverage_),
+        persona_audit_(personas_, cluster_, scheduler_, verdict_,
+                       [this](Duration time) { pass(time); }),
         looks_(plan.options.seed, "looks") {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       archive_.add_node(cluster_.disk(node));
@@ -94,6 +70,7 @@ class Runner {
     traffic_.schedule();
     nemesis_.schedule(plan_.faults);
     operators_.schedule();
+    personas_.schedule();
     if (plan_.options.members > 0) gatekeeper_.schedule();
     for (Time at = kCheckEvery; at < plan_.options.length; at += kCheckEvery) {
       scheduler_.at(at, [this] { look(looks_.below(cluster_.size())); });
@@ -107,6 +84,7 @@ class Runner {
     if (good()) converge();
     for (const NodeIndex node : operators_.forced_out()) on_loss(node);
     if (good()) check_removed();
+    if (good()) persona_audit_.run();
     if (good()) show_boards();
     if (good()) converge();
     if (good()) be_quiet();
@@ -328,6 +306,7 @@ class Runner {
   void look(NodeIndex node) {
     if (nemesis_.damaged().contains(node)) return;
     oracle_.check_store(scheduler_.now(), node, view_of(cluster_.store(node)), cluster_.replicas());
+    persona_audit_.check_disk(node);
     vouch(cursors_.lacking(node, looks_.below(cluster_.size())));
   }
 
@@ -362,6 +341,7 @@ class Runner {
       if (other != node && nemesis_.keeps(other)) others.push_back(readable(other, outline_of));
     }
     oracle_.lost(readable(node, view_of), others);
+    personas_.lost(node, others);
   }
 
   void check_all() {
@@ -424,7 +404,8 @@ class Runner {
   }
 
   void check_bytes(NodeIndex node) {
-    const std::uint64_t most = kBytesFixed + kBytesPerChange * plan_.commands.size();
+    const std::uint64_t most =
+        kBytesFixed + kBytesPerChange * (plan_.commands.size() + plan_.personas.size());
     if (cluster_.disk(node).bytes() <= most) return;
     fail("bounds", "stores grow with what they hold",
          std::to_string(cluster_.disk(node).bytes()) + " octets on " + letter_of(node));
@@ -480,6 +461,8 @@ class Runner {
   CursorWatch cursors_;
   Beliefs beliefs_;
   Liars liars_;
+  PersonaWorkload personas_;
+  PersonaAudit persona_audit_;
   Dice looks_;
   std::optional<DiagramWatch> watch_;
   Duration converged_after_{};

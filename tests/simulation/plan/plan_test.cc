@@ -133,7 +133,7 @@ TEST(Plan, RefusesWhatIsNoneAndNamesTheLineAndTheField) {
   const std::vector<std::pair<std::string, std::string>> wrong{
       {"nonsense", "\"nonsense\" is no time like 0:20.000000"},
       {"0:01 command", "\"0:01\" is no time like 0:20.000000"},
-      {"0:01.000000 storm", "\"storm\" is no command, press, order or fault"},
+      {"0:01.000000 storm", "\"storm\" is no command, press, order, persona or fault"},
       {fault + "rain for=0:01.000000 nodes=a amount=0 salt=0", "there is no fault called \"rain\""},
       {fault + "crash for=0:01.000000 nodes=d amount=0 salt=0",
        "nodes=d is no list of nodes like a,c"},

@@ -1,0 +1,81 @@
+#include "simulation/check/persona_stores.h"
+
+#include "slack/feature/token_store.h"
+#include "slack/persona/model/picture_document.h"
+#include "slack/persona/model/user.h"
+
+namespace simulation {
+namespace {
+
+using slack::persona::kPictureKeyPrefix;
+using slack::persona::kUserKeyPrefix;
+
+// Concatenates the values under the two prefixes.
+std::string stored_values(const StoreView& view, std::string_view keys, std::string_view paths) {
+  std::string values;
+  for (const auto& [key, document] : view.documents) {
+    if (!key.starts_with(keys)) continue;
+    for (const auto& [path, leaves] : document.leaves) {
+      if (!path.starts_with(paths)) continue;
+      for (const crdt::Leaf& leaf : leaves) values += leaf.value;
+    }
+  }
+  return values;
+}
+
+}  // namespace
+
+std::string token_in_clear(const Disk::Contents& disk, const std::vector<std::string>& tokens) {
+  for (const auto& [key, value] : disk) {
+    const std::string row = key + value;
+    if (row.find("xox") == std::string::npos) continue;
+    for (const std::string& token : tokens) {
+      if (row.find(token) != std::string::npos) return token;
+    }
+  }
+  return "";
+}
+
+std::string unreferenced_picture(const StoreView& view, const PictureLabels& labels) {
+  const std::string stored = stored_values(view, "", "");
+  const std::string references =
+      stored_values(view, kUserKeyPrefix, "pair/") + stored_values(view, kUserKeyPrefix, "copy/");
+  for (const auto& [hash, label] : labels) {
+    if (references.find(hash) == std::string::npos &&
+        stored.find(picture_of_label(label)) != std::string::npos)
+      return label;
+  }
+  return "";
+}
+
+std::string remaining_user_data(const StoreView& view) {
+  for (const auto& [key, document] : view.documents) {
+    if (key.starts_with(slack::kTokenKeyPrefix) && document.leaves.contains("token")) return key;
+  }
+  for (const char* paths : {"pair/", "copy/", "seen/", "base/", "write/"}) {
+    if (!stored_values(view, kUserKeyPrefix, paths).empty())
+      return std::string("values under ") + paths;
+  }
+  return "";
+}
+
+std::set<std::string> unshared_persona_data(const Outline& node,
+                                            const std::vector<Outline>& others) {
+  std::set<std::string> subjects;
+  for (const auto& [key, context] : node.contexts) {
+    if (!key.starts_with(kUserKeyPrefix) && !key.starts_with(kPictureKeyPrefix) &&
+        !key.starts_with(slack::kTokenKeyPrefix))
+      continue;
+    for (const auto& [replica, counter] : context.entries()) {
+      bool shared = false;
+      for (const Outline& other : others) {
+        const auto theirs = other.contexts.find(key);
+        shared |= theirs != other.contexts.end() && theirs->second.of(replica) >= counter;
+      }
+      if (!shared) subjects.insert(key.substr(key.rfind('/') + 1));
+    }
+  }
+  return subjects;
+}
+
+}  // namespace simulation

@@ -1,0 +1,65 @@
+// Follows one user's profile in the fake Slack, and judges what it shows once the cluster is idle.
+// It knows who made each change, which the product has to infer. docs/simulation.md lists the rules.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "simulation/check/persona_listing.h"
+#include "simulation/core/coverage.h"
+#include "simulation/plan/plan.h"
+
+namespace simulation {
+
+class ProfileOracle {
+ public:
+  // Muster may write 5 s after a read, and the read's response may take 10 s.
+  static constexpr Duration kRaceWindow = 15s;
+
+  using Caller = std::pair<NodeIndex, std::uint64_t>;  // A node and its Cluster::mind().
+  // For each half, which of the user's choices the profile shows, if any.
+  using Choices = std::array<std::optional<std::size_t>, 2>;
+
+  ProfileOracle(const Look& original, Coverage& coverage);
+
+  void changed_by_hand(Time at, std::size_t half, const std::string& value,
+                       const std::string& emoji);
+  // The profile shows `look` after a call that left `caller` at `sent`.
+  void written(Caller caller, Time sent, const Look& look);
+  // `caller` will receive the current profile at `answered`.
+  void read(Caller caller, Time answered);
+
+  // The choices in the current profile that no accepted event has reported.
+  [[nodiscard]] Choices unreported() const;
+  // A peer that knew the user as connected has accepted an event with these choices.
+  void reported(const Choices& choices);
+
+  // The saved name and photo may have been destroyed, so any value can pass as the user's own.
+  void excuse() { excused_ = true; }
+
+  // Returns what is wrong with the profile, or an empty string.
+  [[nodiscard]] std::string wrong(const ListedUser& user, const std::string& emoji) const;
+
+ private:
+  struct Choice {
+    std::string value;
+    Time at{};
+    std::optional<std::string> emoji{};  // The status at the time. Absent for the original.
+    bool reported = false;
+    bool overwritten = false;  // By the app.
+    bool avoidable = false;    // The app could have seen it before it overwrote it.
+    std::map<Caller, Time> read_at{};
+  };
+
+  [[nodiscard]] bool shows_own(std::size_t half) const;
+
+  Coverage& coverage_;
+  Look shown_;
+  std::array<std::vector<Choice>, 2> choices_;  // Oldest first. Never empty.
+  bool excused_ = false;
+};
+
+}  // namespace simulation

@@ -1,0 +1,57 @@
+// The state of one simulated machine. Private to Cluster.
+#pragma once
+
+#include <utility>
+
+#include "simulation/cluster/cluster.h"
+
+namespace simulation {
+
+struct Cluster::Node final : node::Performer {
+  // Called from within a batch: the work leaves when the commit is over.
+  void perform(node::Effects&& effects) override { work.emplace_back(std::move(effects)); }
+  void drop_links() override {
+    ++rebuilds;
+    work.emplace_back(DropLinks{});
+  }
+  void drop_exchanges(node::ExchangeId first_kept) override {
+    work.emplace_back(DropExchanges{first_kept});
+  }
+
+  NodeIndex index = 0;
+  node::ReplicaConfig config;
+  std::unique_ptr<Disk> disk;
+  std::unique_ptr<Disk> copy;  // Made when it is first read while the node is down.
+  NodeClock clock;
+  Dice dice;
+  std::unique_ptr<node::Store> store;  // Of its process; over the copy where there is none.
+  std::unique_ptr<node::Driver> driver;
+  std::vector<Work> work;
+  std::map<node::ExchangeId, OnReply> waiting;
+  Duration commit_mean{};
+  std::uint64_t starts = 0;
+  std::uint64_t rebuilds = 0;         // Of its Replica, by its driver.
+  std::uint64_t started_as = 0;       // Which of its starts draws what this life draws.
+  std::uint64_t rebuilds_before = 0;  // This life.
+  std::uint64_t losses = 0;
+  std::uint64_t life = 0;  // Tells what an earlier life scheduled from what this one did.
+  bool host_up = true;
+  bool retired = false;
+  Place place = Place::kEmpty;
+  Program program;
+  bool retires = false;  // With the next death within a batch.
+  bool unreadable = false;
+  bool turn_due = false;
+  Time busy_until{};
+  Time paused_until{};
+  std::optional<Time> wake_due;
+  crdt::Instant woken_for{};
+  std::size_t woken = 0;  // For that moment, one time after another.
+  std::size_t queued = 0;
+  bool dies_before_effects = false;
+  Duration down_for{};  // After a planned death.
+
+  explicit Node(const Options& options, NodeIndex i) : index(i), dice(options.seed, "node", i) {}
+};
+
+}  // namespace simulation

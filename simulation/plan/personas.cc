@@ -1,0 +1,172 @@
+#include "simulation/plan/personas.h"
+
+#include <algorithm>
+#include <array>
+
+#include "simulation/core/dice.h"
+
+namespace simulation {
+namespace {
+
+constexpr PersonaActionInfo kPersonaActions[] = {
+    {PersonaAction::kOnboard, "onboard", "gets a pair from an operator", true},
+    {PersonaAction::kEdit, "edit", "saves a pair in the modal", true},
+    {PersonaAction::kRemove, "remove", "removes a pair", true},
+    {PersonaAction::kConsent, "consent", "gives consent", true},
+    {PersonaAction::kPause, "pause", "pauses", true},
+    {PersonaAction::kResume, "resume", "resumes", true},
+    {PersonaAction::kDisconnect, "disconnect", "disconnects", true},
+    {PersonaAction::kStatus, "status", "changes the status", false},
+    {PersonaAction::kName, "name", "changes the name by hand", false},
+    {PersonaAction::kPhoto, "photo", "changes the photo by hand", false},
+};
+
+void draw_persona_settings(Options& options) {
+  Dice dice(options.seed, "persona settings");
+  options.persona_queue = dice.pick(std::vector<std::uint64_t>{1, 2, 10});
+  options.event_fault_percent = dice.pick(std::vector<std::uint64_t>{0, 10, 40});
+  options.token_lifetime = dice.pick(std::vector<Duration>{0us, 0us, 8min});
+}
+
+// Draws the steps of one user. Names and photos are unique, so the checker can tell their origin.
+// The exception is one picture that pairs of several users share.
+class UserScript {
+ public:
+  UserScript(const Options& options, std::uint64_t index, std::vector<PersonaStep>& steps)
+      : options_(options),
+        user_(persona_user(index)),
+        dice_(options.seed, "persona user", index),
+        steps_(steps) {}
+
+  void draw() {
+    join();
+    while (at_ < options_.length) act();
+  }
+
+ private:
+  PersonaStep& add(PersonaAction action, Duration mean_gap) {
+    at_ += 1ms + dice_.exponential(mean_gap);
+    const NodeIndex node = info_of(action).is_request ? dice_.below(options_.nodes) : 0;
+    steps_.push_back({action, at_, user_, node});
+    return steps_.back();
+  }
+
+  std::string label(const char* kind) { return user_ + kind + std::to_string(++labels_); }
+
+  std::string pair_emoji() {
+    constexpr std::array kEmoji{":palm_tree:", ":house:", ":fire:"};
+    return kEmoji.at(dice_.below(kEmoji.size()));
+  }
+  std::string pair_key() { return dice_.chance(1, 6) ? "default" : pair_emoji(); }
+
+  void fill_pair(PersonaStep& step) {
+    step.emoji = pair_key();
+    const std::uint64_t halves = dice_.below(5);
+    if (halves != 0) step.name = label("-pair-");
+    if (halves != 1) step.photo = dice_.chance(1, 6) ? "shared" : label("-pair-");
+  }
+
+  void fill_status(PersonaStep& step) {
+    if (dice_.chance(1, 5)) return;
+    step.emoji = dice_.chance(1, 8) ? ":coffee:" : pair_emoji();
+    if (dice_.chance(1, 6)) step.lasts = dice_.between(2s, 1min);
+  }
+
+  void join() {
+    const std::uint64_t consent_before = dice_.below(3);
+    for (std::uint64_t i = 0; i < 3; ++i) {
+      if (i == consent_before) add(PersonaAction::kConsent, 4s);
+      fill_pair(add(PersonaAction::kOnboard, 4s));
+    }
+  }
+
+  void act() {
+    // A short gap makes the step race with the calls for the previous one.
+    const Duration gap = dice_.chance(1, 4) ? Duration(500ms) : Duration(30s);
+    const std::uint64_t percent = dice_.below(100);
+    if (percent < 58) return fill_status(add(PersonaAction::kStatus, gap));
+    if (percent < 64) return fill_pair(add(PersonaAction::kOnboard, gap));
+    if (percent < 70) return fill_pair(add(PersonaAction::kEdit, gap));
+    if (percent < 74) {
+      add(PersonaAction::kRemove, gap).emoji = pair_key();
+    } else if (percent < 81) {
+      add(PersonaAction::kName, gap).name = label("-own-");
+    } else if (percent < 88) {
+      add(PersonaAction::kPhoto, gap).photo = dice_.chance(1, 5) ? "" : label("-own-");
+    } else if (percent < 91) {
+      add(PersonaAction::kPause, gap);
+    } else if (percent < 96) {
+      add(PersonaAction::kResume, gap);
+    } else if (percent < 98) {
+      add(PersonaAction::kConsent, gap);
+    } else {
+      add(PersonaAction::kDisconnect, gap);
+      at_ += dice_.exponential(1min);
+      if (dice_.chance(2, 3)) join();
+    }
+  }
+
+  const Options& options_;
+  std::string user_;
+  Dice dice_;
+  std::vector<PersonaStep>& steps_;
+  Time at_{};
+  std::uint64_t labels_ = 0;
+};
+
+}  // namespace
+
+bool suits_personas(FaultKind kind) {
+  return kind != FaultKind::kBroken && kind != FaultKind::kPutBack &&
+         kind != FaultKind::kFlipStored;
+}
+
+void add_personas_by_chance(Options& options) {
+  Dice dice(options.seed, "personas");
+  const bool suitable = std::all_of(options.faults.begin(), options.faults.end(), suits_personas);
+  if (!suitable || options.slack_calls == 0 || !dice.chance(1, 3)) return;
+  options.personas = dice.between(2, 6);
+  draw_persona_settings(options);
+}
+
+void focus_on_personas(Options& options) {
+  std::erase_if(options.faults, [](FaultKind kind) { return !suits_personas(kind); });
+  options.slack_calls = 1;
+  options.command_every = 10s;
+  draw_persona_settings(options);
+}
+
+std::vector<PersonaStep> draw_persona_steps(const Options& options) {
+  std::vector<PersonaStep> steps;
+  for (std::uint64_t i = 0; i < options.personas; ++i) UserScript(options, i, steps).draw();
+  std::erase_if(steps, [&](const PersonaStep& step) { return step.at >= options.length; });
+  std::stable_sort(steps.begin(), steps.end(),
+                   [](const PersonaStep& a, const PersonaStep& b) { return a.at < b.at; });
+  return steps;
+}
+
+std::string persona_user(std::uint64_t index) { return "UP" + std::to_string(index + 1); }
+
+std::span<const PersonaActionInfo> all_persona_actions() { return kPersonaActions; }
+
+const PersonaActionInfo& info_of(PersonaAction action) {
+  return kPersonaActions[static_cast<std::size_t>(action)];
+}
+
+std::string arguments_of(const PersonaStep& step) {
+  std::string text;
+  if (info_of(step.action).is_request) text.append(" to=").push_back(letter_of(step.node));
+  if (!step.emoji.empty()) text += " emoji=" + step.emoji;
+  if (!step.name.empty()) text += " name=" + step.name;
+  if (!step.photo.empty()) text += " photo=" + step.photo;
+  if (step.lasts > 0us) text += " for=" + to_text(step.lasts);
+  return text;
+}
+
+std::string words_of(const PersonaStep& step) {
+  const std::string arguments = arguments_of(step);
+  return step.user + " " + std::string(info_of(step.action).words) + ":" +
+         (arguments.empty() ? " none" : arguments);
+}
+
+}  // namespace simulation

@@ -1,0 +1,58 @@
+#include "simulation/run/event_courier.h"
+
+#include <memory>
+
+#include "simulation/check/persona_listing.h"
+
+namespace simulation {
+
+Dice& EventCourier::dice_of(const std::string& user) {
+  return dice_.try_emplace(user, options_.seed, "events " + user).first->second;
+}
+
+void EventCourier::send(const slack::fake::OutgoingEvent& event,
+                        const std::function<void()>& on_accepted) {
+  Dice& dice = dice_of(event.user);
+  const Parcel parcel{event, on_accepted};
+  if (scheduler_.now() >= options_.length || !dice.chance(options_.event_fault_percent, 100)) {
+    return dispatch(parcel, 0us);
+  }
+  const Mark fault =
+      dice.pick(std::vector{Mark::kEventDelayed, Mark::kEventDuplicated, Mark::kEventLost});
+  coverage_.reach(fault);
+  if (fault == Mark::kEventDuplicated) dispatch(parcel, 0us);
+  if (fault != Mark::kEventLost) dispatch(parcel, dice.between(0s, dice.chance(1, 2) ? 3s : 90s));
+}
+
+void EventCourier::dispatch(const Parcel& parcel, Duration delay) {
+  ++open_;
+  const Duration latency = 20ms + dice_of(parcel.event.user).exponential(100ms);
+  scheduler_.after(delay + latency, [this, parcel] { deliver(parcel); });
+}
+
+void EventCourier::deliver(const Parcel& parcel) {
+  const NodeIndex node = dice_of(parcel.event.user).below(options_.nodes);
+  const auto connected = std::make_shared<bool>();
+  if (parcel.on_accepted) {
+    client_.list(node, [connected, user = parcel.event.user](const node::HttpReply& reply) {
+      *connected = parse_listing(reply.body, {}).value_or(PersonaListing{})[user].connected();
+    });
+  }
+  client_.post_event(node, parcel.event.body, parcel.attempt > 0,
+                     [=, this](const node::HttpReply& reply) {
+                       --open_;
+                       if (reply.status != 200) return retry(parcel, reply);
+                       if (*connected) parcel.on_accepted();
+                     });
+}
+
+void EventCourier::retry(Parcel parcel, const node::HttpReply& reply) {
+  if (response_header(reply, "X-Slack-No-Retry") == "1")
+    return coverage_.reach(Mark::kBothQueuesFull);
+  if (reply.body.find("queue") != std::string::npos) coverage_.reach(Mark::kQueueFull);
+  if (++parcel.attempt == slack::fake::kAttemptsMax) return;
+  coverage_.reach(Mark::kEventRetried);
+  dispatch(parcel, slack::fake::pause_before(parcel.attempt));
+}
+
+}  // namespace simulation

@@ -1,0 +1,47 @@
+// Checks the persona workload on the healed cluster in three stages: as the plan left it, with all
+// statuses cleared, and with all users disconnected.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "simulation/core/failure.h"
+#include "simulation/run/persona_workload.h"
+
+namespace simulation {
+
+class PersonaAudit {
+ public:
+  // `pass` runs the cluster for some time.
+  PersonaAudit(PersonaWorkload& workload, Cluster& cluster, Scheduler& scheduler, Verdict& verdict,
+               std::function<void(Duration)> pass)
+      : workload_(workload),
+        cluster_(cluster),
+        scheduler_(scheduler),
+        verdict_(verdict),
+        pass_(std::move(pass)) {}
+
+  void run();
+  // Holds at any time.
+  void check_disk(NodeIndex node);
+
+ private:
+  void act(PersonaAction action, const std::string& user, const std::string& emoji = {});
+  // Waits until nothing has been wrong for a while. `property` names what profiles must show.
+  void settle(const char* property);
+  [[nodiscard]] std::optional<Failure> inspect(const char* property);
+  [[nodiscard]] std::optional<Failure> inspect_user(const std::string& id, const char* property);
+  [[nodiscard]] std::optional<Failure> inspect_store();
+
+  PersonaWorkload& workload_;
+  Cluster& cluster_;
+  Scheduler& scheduler_;
+  Verdict& verdict_;
+  std::function<void(Duration)> pass_;
+  PersonaListing listing_;
+  bool all_disconnected_ = false;
+};
+
+}  // namespace simulation
