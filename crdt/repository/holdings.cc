@@ -63,6 +63,22 @@ Bytes Repository::holdings(Bytes from, BytesView until, std::size_t count_max,
   return more ? from : Bytes();
 }
 
+std::vector<std::string> Repository::document_keys(std::string_view prefix, std::string_view after,
+                                                   std::size_t count) {
+  const Bytes begin = keyspace::documents().append(prefix);
+  Bytes from = after.empty() ? begin : std::max(begin, keyspace::document_end(after));
+  std::vector<std::string> keys;
+  for (std::size_t found = 0; found < count; ++found) {
+    txn_->scan(from, keyspace::documents_end(), [&](BytesView row, BytesView) {
+      if (row.starts_with(begin)) keys.emplace_back(keyspace::document_of(row));
+      return false;
+    });
+    if (keys.size() == found) break;
+    from = keyspace::document_end(keys.back());
+  }
+  return keys;
+}
+
 // --- whole documents ---
 
 Result<std::optional<Bytes>> Repository::stored(const std::string& key) {

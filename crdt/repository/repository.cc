@@ -20,7 +20,11 @@ namespace {
 // counts, too, so that asking for many has a bound.
 std::size_t cached_size(const Document& document) {
   const std::size_t marks = document.marks().size();
-  return 1 + document.leaf_count() - marks + marks / 3;
+  // Large values, such as the chunks of a picture, count as several leaves.
+  constexpr std::size_t kUsualLeafBytes = 512;
+  const std::size_t entries = document.leaf_count() + document.context().entries().size();
+  const std::size_t excess = std::max(document.octets() / kUsualLeafBytes, entries) - entries;
+  return 1 + document.leaf_count() - marks + marks / 3 + excess;
 }
 
 // Of the documents that are read into a full cache, one in so many goes behind all others, and the
@@ -186,13 +190,18 @@ Result<const Document*> Repository::document(const std::string& key) {
   return &(*cached)->document;
 }
 
-Result<Fragment> Repository::fragment(const std::string& key, const VersionVector& asker) {
-  if (const Cached* cached = find(key)) return cached->document.fragment(asker);
+Result<Document> Repository::copy_of(const std::string& key) {
+  if (const Cached* cached = find(key)) return cached->document;
   if (const auto known = damages_.find(key); known != damages_.end() && !known->second.healed) {
     return damaged_document(key);
   }
   std::uint64_t seq = 0;
-  const Result<Document> document = read(key, seq);
+  return read(key, seq);
+}
+
+Result<Fragment> Repository::fragment(const std::string& key, const VersionVector& asker) {
+  if (const Cached* cached = find(key)) return cached->document.fragment(asker);
+  const Result<Document> document = copy_of(key);
   if (!document) return document.error();
   return document->fragment(asker);
 }

@@ -82,6 +82,13 @@ class Repository {
   // The document under `key`; an empty one where there is none. Valid until the next call.
   [[nodiscard]] Result<const Document*> document(const std::string& key);
 
+  // A copy of it. The cache is unchanged, so results of document() stay valid.
+  [[nodiscard]] Result<Document> copy_of(const std::string& key);
+
+  // Returns up to `count` document keys that start with `prefix` and sort after `after`.
+  [[nodiscard]] std::vector<std::string> document_keys(std::string_view prefix,
+                                                       std::string_view after, std::size_t count);
+
   // Its context alone: one row is read, and nothing comes into the cache.
   [[nodiscard]] Result<VersionVector> context(const std::string& key);
 

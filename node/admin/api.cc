@@ -38,9 +38,15 @@ void serve_metrics(AdminContext& context, const AdminRequest& request) {
   reply(context.effects, request.http, 200, to_prometheus(context.status()), kPrometheus);
 }
 
+std::vector<AdminRoute> all_routes(const AdminContext& context) {
+  std::vector<AdminRoute> routes(admin_routes().begin(), admin_routes().end());
+  routes.insert(routes.end(), context.feature_routes.begin(), context.feature_routes.end());
+  return routes;
+}
+
 void serve_routes(AdminContext& context, const AdminRequest& request) {
   nlohmann::json routes = nlohmann::json::array();
-  for (const AdminRoute& route : admin_routes()) {
+  for (const AdminRoute& route : all_routes(context)) {
     routes.push_back({{"method", route.method},
                       {"path", route.path},
                       {"role", to_string(route.role)},
@@ -88,12 +94,12 @@ bool leads_to(const AdminRoute& route, std::string_view path) {
 }
 
 // The route, or the refusal that was sent instead.
-const AdminRoute* find_route(AdminContext& context, const HttpRequest& http,
-                             std::string_view path) {
+std::optional<AdminRoute> find_route(AdminContext& context, const HttpRequest& http,
+                                     std::string_view path) {
   std::string allowed;
-  for (const AdminRoute& route : kRoutes) {
+  for (const AdminRoute& route : all_routes(context)) {
     if (!leads_to(route, path)) continue;
-    if (route.method == http.method) return &route;
+    if (route.method == http.method) return route;
     allowed += (allowed.empty() ? "" : ", ") + std::string(route.method);
   }
   if (allowed.empty()) {
@@ -102,7 +108,7 @@ const AdminRoute* find_route(AdminContext& context, const HttpRequest& http,
   } else {
     refuse(context.effects, http, 405, "this address takes " + allowed + " only");
   }
-  return nullptr;
+  return std::nullopt;
 }
 
 // nullopt where it cannot be read. Empty text is null.
@@ -140,12 +146,13 @@ std::optional<AdminToken> find_caller(AdminContext& context, const HttpRequest& 
 void serve_caller(AdminContext& context, const HttpRequest& http, const AdminToken& token) {
   const std::string_view target = http.target;
   const std::string_view path = target.substr(0, target.find('?'));
-  const AdminRoute* route = find_route(context, http, path);
-  if (route == nullptr) return;
+  const auto route = find_route(context, http, path);
+  if (!route) return;
   if (token.role < route->role) {
     return refuse(context.effects, http, 403,
                   "the token \"" + token.name + "\" may only read; this needs an operator's");
   }
+  if (route->serve == nullptr) return context.serve_feature();
   const bool more = path.size() > route->path.size();
   const std::string named =
       more ? "rest=" + std::string(path.substr(route->path.size())) : std::string();

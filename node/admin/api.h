@@ -13,6 +13,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "crdt/base/instant.h"
 #include "crdt/repository/repository.h"
@@ -27,6 +28,7 @@
 namespace node {
 
 struct AdminRequest;
+struct AdminRoute;
 
 // What a handler may use of the Replica, for as long as it runs.
 struct AdminContext {
@@ -46,6 +48,9 @@ struct AdminContext {
   std::function<void(const AdminRequest&, std::uint64_t seq, const WriteConcern& concern,
                      nlohmann::json body)>
       answer_when_held;
+  // The routes of Slack features, and the function that passes the request to its feature.
+  const std::vector<AdminRoute>& feature_routes;
+  std::function<void()> serve_feature;
 };
 
 struct AdminRequest {

@@ -47,7 +47,9 @@ void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
                        slack_time(core_.slack_clock, now),
                        core_.why_unfit(),
                        [this](const crdt::Change& change) { return apply(change); },
-                       answer_when_held};
+                       answer_when_held,
+                       routes_.admin_routes(),
+                       [&] { routes_.serve(http); }};
   if (serve_admin(context, http)) return;
   ++core_.counters.admin_refused;
   core_.note(Level::kWarning, http.uuid, "refused a request at the admin address: no known token");

@@ -7,13 +7,14 @@
 #include <vector>
 
 #include "node/replica/core.h"
+#include "node/replica/feature_routes.h"
 #include "node/state/wait.h"
 
 namespace node {
 
 class AdminEndpoint {
  public:
-  explicit AdminEndpoint(ReplicaCore& core) : core_(core) {}
+  AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes) : core_(core), routes_(routes) {}
 
   void serve(const crdt::Now& now, const HttpRequest& http, std::function<Status()> status);
   void cancel(ExchangeId exchange);
@@ -35,6 +36,7 @@ class AdminEndpoint {
   [[nodiscard]] crdt::Result<std::uint64_t> apply(const crdt::Change& change);
 
   ReplicaCore& core_;
+  FeatureRoutes& routes_;
   std::vector<Pending> pending_;
 };
 

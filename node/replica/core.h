@@ -42,6 +42,7 @@ struct ReplicaCore {
   Counters counters;
   SlackClock slack_clock;
   crdt::WallTime newest_record{};  // Of the records inserted since this replica started.
+  crdt::Now now;                   // Of the current step.
   Effects effects;                 // Of the current step.
   crdt::Repository repository;
   std::optional<gossip::Peer> peer;  // Absent while read-only.

@@ -10,6 +10,18 @@
 #include "slack/features.h"
 
 namespace node {
+namespace {
+
+bool is_announced(const slack::Manifest& manifest, const ReplicaConfig& config) {
+  return !manifest.prefers_oauth || config.app.oauth();
+}
+
+crdt::BytesView cluster_secret_of(const ReplicaConfig& config) {
+  const auto& secret = config.gossip.cluster_secret;
+  return secret ? gossip::view_of(secret->bytes) : crdt::BytesView();
+}
+
+}  // namespace
 
 FeatureHosts host_features(ReplicaCore& core, SlackCalls& calls) {
   ReplicaConfig& config = core.config;
@@ -21,7 +33,8 @@ FeatureHosts host_features(ReplicaCore& core, SlackCalls& calls) {
         !manifest.needs_bot_token ||
         (manifest.commands.empty() && manifest.action_prefixes.empty() && manifest.events.empty()));
     if (manifest.needs_bot_token && !config.slack_calls) continue;
-    const bool unique = config.gossip.features.emplace(manifest.name, manifest.version).second;
+    const bool unique = !is_announced(manifest, config) ||
+                        config.gossip.features.emplace(manifest.name, manifest.version).second;
     CHECK(unique && manifest.version > 0 && manifest.name.size() <= gossip::kFeatureNameBytesMax);
     hosts.push_back(std::make_unique<FeatureHost>(core, calls, std::move(feature)));
   }
@@ -32,23 +45,31 @@ FeatureHosts host_features(ReplicaCore& core, SlackCalls& calls) {
 FeatureHost::FeatureHost(ReplicaCore& core, SlackCalls& calls,
                          std::unique_ptr<slack::Feature> feature)
     : core_(core),
-      calls_(calls),
+      vault_(cluster_secret_of(core.config)),
+      calls_(core, calls, *this),
       feature_(std::move(feature)),
       manifest_(feature_->manifest()),
       log_(core.repository, manifest_) {
   for (const slack::CounterInfo& counter : manifest_.counters) counters_[counter.name] = 0;
+  feature_->start(*this);
 }
 
-slack::Outcome FeatureHost::handle(const crdt::Now& now, const slack::Request& request,
+slack::Outcome FeatureHost::handle(const Uuid& uuid, const slack::Request& request,
                                    const std::string& key) {
-  now_ = now;
+  request_ = uuid;
   return feature_->handle(*this, request, key);
 }
 
+void FeatureHost::serve(const Uuid& uuid, const slack::RouteRequest& request,
+                        const slack::Respond& respond) {
+  request_ = uuid;
+  feature_->serve(request, respond);
+}
+
 std::optional<crdt::Instant> FeatureHost::tick(const crdt::Now& now) {
-  now_ = now;
   log_.deliver(*feature_, *this);
   std::optional<crdt::Instant> deadline = feature_->tick(*this);
+  keep_earliest(deadline, calls_.flush());
   log_.checkpoint(now.steady, *feature_);
   keep_earliest(deadline, log_.wake_at(now.steady));
   return deadline;
@@ -62,11 +83,20 @@ void FeatureHost::add_to(Status& status) const {
 }
 
 crdt::WallTime FeatureHost::slack_time() const {
-  return node::slack_time(core_.slack_clock, now_).value_or(now_.wall);
+  return node::slack_time(core_.slack_clock, core_.now).value_or(core_.now.wall);
 }
 
 crdt::Result<const crdt::Document*> FeatureHost::document(const std::string& key) {
   return core_.repository.document(key);
+}
+
+crdt::Result<crdt::Document> FeatureHost::copy_of(const std::string& key) {
+  return core_.repository.copy_of(key);
+}
+
+std::vector<std::string> FeatureHost::document_keys(std::string_view prefix, std::string_view after,
+                                                    std::size_t count) {
+  return core_.repository.document_keys(prefix, after, count);
 }
 
 crdt::Result<std::uint64_t> FeatureHost::version(const std::string& key) {
@@ -83,7 +113,8 @@ crdt::Result<crdt::Edit> FeatureHost::edit(const std::string& key,
                                            const slack::RequestOrigin& origin) {
   const auto current = document(key);
   if (!current) return current.error();
-  const auto time = crdt::planted(crdt::Bug::kRankFromLocalClock) ? now_.wall : origin.signed_at;
+  const auto time =
+      crdt::planted(crdt::Bug::kRankFromLocalClock) ? core_.now.wall : origin.signed_at;
   return crdt::Edit(**current, core_.self, {origin.id, std::string(origin.user)},
                     {time.time_since_epoch().count()}, core_.repository.previous_context(key));
 }
@@ -99,29 +130,43 @@ bool FeatureHost::commit(const crdt::Change& change) {
 crdt::RequestId FeatureHost::unique_id() {
   return crdt::request_id_of({manifest_.name, std::to_string(core_.self.value),
                               std::to_string(++ids_drawn_),
-                              std::to_string(now_.wall.time_since_epoch().count())});
+                              std::to_string(core_.now.wall.time_since_epoch().count())});
 }
 
 crdt::Instant FeatureHost::next_call_at(const slack::CallTarget& target) const {
-  return calls_.next_at(now_.steady, target);
+  return calls_.next_at(target);
 }
 
-std::optional<slack::CallId> FeatureHost::call(const slack::CallTarget& target,
-                                               std::string arguments) {
-  return calls_.call(
-      now_.steady, target, std::move(arguments),
-      [this](const crdt::Now& now, slack::CallId id, const slack::ApiOutcome& outcome) {
-        now_ = now;
-        feature_->completed(*this, id, outcome);
-      });
+bool FeatureHost::call(const slack::CallTarget& target, std::string arguments,
+                       slack::OnCallResult on_result) {
+  return calls_.call(target, std::move(arguments), std::move(on_result));
+}
+
+void FeatureHost::call_soon(const slack::CallTarget& target, std::string arguments,
+                            slack::OnCallResult on_result) {
+  calls_.call_soon(target, std::move(arguments), std::move(on_result));
+}
+
+void FeatureHost::convert_picture(const std::string& installation, slack::PictureJob job,
+                                  slack::OnPicture on_result) {
+  calls_.convert_picture(installation, std::move(job), std::move(on_result));
 }
 
 bool FeatureHost::owns(std::string_view key) const {
-  return core_.peer && core_.peer->on_duty(key, {manifest_.name, manifest_.predates_announcements});
+  const auto required = is_announced(manifest_, core_.config) ? manifest_.name : "";
+  return core_.peer && core_.peer->on_duty(key, {required, manifest_.predates_announcements});
 }
 
 bool FeatureHost::all_peers_support(std::uint16_t version) const {
   return core_.peer && core_.peer->all_support(manifest_.name, version);
+}
+
+void FeatureHost::log(const slack::TraceId& trace, std::string text) {
+  core_.note(Level::kInfo, {trace.high, trace.low}, std::move(text));
+}
+
+void FeatureHost::sample(slack::Metric metric, double value) {
+  core_.effects.samples.push_back({metric, value});
 }
 
 void FeatureHost::warn(std::string text) { core_.note(Level::kWarning, {}, std::move(text)); }

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "node/replica/core.h"
+#include "node/replica/feature_calls.h"
 #include "node/replica/log_follower.h"
-#include "node/replica/slack_calls.h"
 #include "slack/feature/feature.h"
 
 namespace node {
@@ -20,18 +20,25 @@ class FeatureHost final : private slack::FeatureContext {
 
   [[nodiscard]] const slack::Manifest& manifest() const { return manifest_; }
   [[nodiscard]] const slack::Feature& feature() const { return *feature_; }
+  [[nodiscard]] FeatureCalls& calls() { return calls_; }
 
-  [[nodiscard]] slack::Outcome handle(const crdt::Now& now, const slack::Request& request,
+  [[nodiscard]] slack::Outcome handle(const Uuid& uuid, const slack::Request& request,
                                       const std::string& key);
+  void serve(const Uuid& uuid, const slack::RouteRequest& request, const slack::Respond& respond);
   // Runs the feature's background work and returns its next deadline.
   [[nodiscard]] std::optional<crdt::Instant> tick(const crdt::Now& now);
 
   void add_to(Status& status) const;
 
  private:
-  const crdt::Now& now() const override { return now_; }
+  const slack::AppSettings& settings() const override { return core_.config.app; }
+  const slack::Vault& vault() const override { return vault_; }
+  const crdt::Now& now() const override { return core_.now; }
   crdt::WallTime slack_time() const override;
   crdt::Result<const crdt::Document*> document(const std::string& key) override;
+  crdt::Result<crdt::Document> copy_of(const std::string& key) override;
+  std::vector<std::string> document_keys(std::string_view prefix, std::string_view after,
+                                         std::size_t count) override;
   crdt::Result<std::uint64_t> version(const std::string& key) override;
   crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) override;
   crdt::Result<crdt::Edit> edit(const std::string& key,
@@ -39,22 +46,30 @@ class FeatureHost final : private slack::FeatureContext {
   bool commit(const crdt::Change& change) override;
   crdt::RequestId unique_id() override;
   crdt::Instant next_call_at(const slack::CallTarget& target) const override;
-  std::optional<slack::CallId> call(const slack::CallTarget& target,
-                                    std::string arguments) override;
+  bool call(const slack::CallTarget& target, std::string arguments,
+            slack::OnCallResult on_result) override;
+  void call_soon(const slack::CallTarget& target, std::string arguments,
+                 slack::OnCallResult on_result) override;
+  void convert_picture(const std::string& installation, slack::PictureJob job,
+                       slack::OnPicture on_result) override;
   bool owns(std::string_view key) const override;
   bool all_peers_support(std::uint16_t version) const override;
   slack::ClusterView cluster() const override { return cluster_view(core_); }
+  slack::TraceId trace() const override { return {request_.high, request_.low}; }
+  void log(const slack::TraceId& trace, std::string text) override;
+  void sample(slack::Metric metric, double value) override;
   void warn(std::string text) override;
   void count(std::string_view counter) override { ++counters_.at(counter); }
 
   ReplicaCore& core_;
-  SlackCalls& calls_;
+  slack::Vault vault_;
+  FeatureCalls calls_;
   std::unique_ptr<slack::Feature> feature_;
   slack::Manifest manifest_;
   LogFollower log_;
   std::map<std::string_view, std::uint64_t> counters_;
   std::uint64_t ids_drawn_ = 0;
-  crdt::Now now_;  // Of the current call into the feature.
+  Uuid request_;
 };
 
 using FeatureHosts = std::vector<std::unique_ptr<FeatureHost>>;

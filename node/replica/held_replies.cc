@@ -10,6 +10,12 @@ void HeldReplies::hold(crdt::Instant now, std::uint64_t row, HttpReply reply) {
   held_.push_back({row, now + core_.config.reply_hold_max, std::move(reply)});
 }
 
+void HeldReplies::send_after(std::uint64_t old_head, HttpReply reply) {
+  const std::uint64_t head = core_.repository.head();
+  if (head > old_head) return hold(core_.now.steady, head, std::move(reply));
+  core_.effects.replies.push_back(std::move(reply));
+}
+
 void HeldReplies::cancel(ExchangeId exchange) {
   std::erase_if(held_, [&](const Held& held) { return held.reply.exchange == exchange; });
 }

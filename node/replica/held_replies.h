@@ -15,6 +15,8 @@ class HeldReplies {
   explicit HeldReplies(ReplicaCore& core) : core_(core) {}
 
   void hold(crdt::Instant now, std::uint64_t row, HttpReply reply);
+  // Holds the reply if the log has grown beyond `old_head`, and otherwise sends it.
+  void send_after(std::uint64_t old_head, HttpReply reply);
   void cancel(ExchangeId exchange);
   // Sends the replies that need not wait any longer.
   void release(crdt::Instant now);

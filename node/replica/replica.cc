@@ -34,6 +34,7 @@ class Replica::Impl {
   }
 
   Effects step(const Now& now, crdt::Transaction& txn, const Event& event) {
+    core_.now = now;
     core_.repository.use(txn);
     if (core_.peer) core_.peer->tell_wall(now.wall);
     std::visit([&](const auto& kind) { on(now, kind); }, event);
@@ -51,6 +52,7 @@ class Replica::Impl {
     if (request.listener == Listener::kAdmin) {
       return admin_.serve(now, request, [&] { return status(now); });
     }
+    if (routes_.serve(request)) return;
     core_.reply(request, 404, "There is nothing at this address.\n", "text/plain");
   }
 
@@ -79,6 +81,10 @@ class Replica::Impl {
 
   void on(const Now& now, const ApiAnswer& answer) { calls_.complete(now, answer); }
 
+  void on(const Now&, const PictureAnswer& answer) {
+    for (const auto& host : features_) host->calls().complete(answer);
+  }
+
   void on(const Now& now, const Wake&) {
     if (core_.peer) core_.peer->wake(now.steady);
     retention_.tick(now);
@@ -93,6 +99,7 @@ class Replica::Impl {
     std::optional<Instant>& wake_at = core_.effects.wake_at;
     reporter_.tick(now.steady);
     router_.retry_deferred(now);
+    for (const auto& host : features_) keep_earliest(wake_at, host->calls().flush());
     if (core_.peer) {
       if (core_.why_unfit().empty()) {
         for (const auto& host : features_) keep_earliest(wake_at, host->tick(now));
@@ -154,9 +161,10 @@ class Replica::Impl {
   SlackCalls calls_{core_};
   FeatureHosts features_ = host_features(core_, calls_);
   HeldReplies held_{core_};
-  RequestRouter router_{core_, features_, calls_, held_};
+  RequestRouter router_{core_, features_, held_};
   SlackEndpoint slack_{core_, router_};
-  AdminEndpoint admin_{core_};
+  FeatureRoutes routes_{core_, features_, held_};
+  AdminEndpoint admin_{core_, routes_};
   Health health_{core_, began_};
   Retention retention_{core_, began_};
   StatusReporter reporter_{core_};

@@ -34,6 +34,16 @@ constexpr const char* kDamagedText =
 constexpr const char* kFullText =
     "Muster keeps as much of this channel as it can, so nothing was changed. Please go on in "
     "another channel.";
+constexpr const char* kNotAllowedText =
+    "This workspace may not use this Muster cluster. Its operator can add it to slack.workspaces.";
+
+bool is_from_allowed_workspace(const slack::Request& request, const slack::AppSettings& app) {
+  if (app.workspaces.empty()) return true;
+  if (const auto* command = slack::command_in(request))
+    return app.lists(command->team_id, command->enterprise_id);
+  const auto* event = std::get_if<slack::EventCallback>(&request);
+  return event == nullptr || app.lists(event->team_id, event->enterprise_id);
+}
 
 HttpReply empty_reply(const Delivery& delivery) { return {delivery.exchange, 200, "text/plain"}; }
 
@@ -48,6 +58,11 @@ void RequestRouter::serve(const crdt::Now& now, Delivery delivery) {
   if (delivers<slack::ButtonPress>(delivery)) ++core_.counters.slack_presses;
   const bool is_command = slack::command_in(delivery.request) != nullptr;
   ++(is_command ? core_.counters.slack_commands : core_.counters.slack_events);
+  if (!is_from_allowed_workspace(delivery.request, core_.config.app)) {
+    const bool typed = delivers<slack::SlashCommand>(delivery);
+    return send(typed ? respond(delivery, slack::plain_message(kNotAllowedText))
+                      : empty_reply(delivery));
+  }
   if (dispatch(now, delivery, deferred_.size() < kDeferredMax)) return;
   deferred_.push_back({std::move(delivery), now.steady + kDeferFor});
 }
@@ -73,38 +88,38 @@ bool RequestRouter::dispatch(const crdt::Now& now, const Delivery& delivery, boo
     send(empty_reply(delivery));  // Slack disables apps that refuse its events.
     return true;
   }
-  const crdt::Document* document = admit(now, delivery, key);
+  const crdt::Document* document = admit(delivery, key);
   if (document == nullptr) return true;
   const bool retry = crdt::is_handled(*document, slack::request_origin(delivery.request).id);
   if (retry && replay(delivery, *document)) return true;
 
   // For a retry whose stored reply has not arrived, only the feature's reply is used.
-  slack::Outcome outcome = host->handle(now, delivery.request, key);
+  const std::uint64_t head = core_.repository.head();
+  slack::Outcome outcome = host->handle(delivery.uuid, delivery.request, key);
   if (outcome.defer && may_defer) return false;
   if (retry || !outcome.changes() || crdt::planted(crdt::Bug::kCanary)) {
-    send(respond(now, delivery, outcome.reply));
+    held_.send_after(head, respond_with(delivery, outcome));
   } else if (core_.read_only()) {
-    decline(now, delivery, kReadOnlyText);
+    decline(delivery, kReadOnlyText);
   } else {
     store(now, delivery, key, outcome);
   }
   return true;
 }
 
-const crdt::Document* RequestRouter::admit(const crdt::Now& now, const Delivery& delivery,
-                                           const std::string& key) {
+const crdt::Document* RequestRouter::admit(const Delivery& delivery, const std::string& key) {
   const auto state = core_.member_state();
   if (state == gossip::RosterState::kRemoved) {
-    decline(now, delivery, kRemovedText);
+    decline(delivery, kRemovedText);
   } else if (state == gossip::RosterState::kJoining) {
-    decline(now, delivery, kJoiningText);
+    decline(delivery, kJoiningText);
   } else if (!core_.repository.catching_up().empty()) {
-    decline(now, delivery, kCatchingUpText);
+    decline(delivery, kCatchingUpText);
   } else if (const auto document = core_.repository.document(key)) {
     return *document;
   } else {
     core_.note(Level::kError, delivery.uuid, document.error().message);
-    decline(now, delivery, kDamagedText);
+    decline(delivery, kDamagedText);
   }
   return nullptr;
 }
@@ -148,10 +163,10 @@ void RequestRouter::store(const crdt::Now& now, const Delivery& delivery, const 
   const auto committed = core_.commit(change);
   if (!committed) {
     core_.note(Level::kError, delivery.uuid, committed.error().message);
-    return decline(now, delivery, kDamagedText);
+    return decline(delivery, kDamagedText);
   }
   if (committed->applied == crdt::Applied::kTooLarge) {
-    return send(respond(now, delivery, slack::plain_message(kFullText)));
+    return send(respond(delivery, slack::plain_message(kFullText)));
   }
   CHECK(committed->applied == crdt::Applied::kApplied);
   ++core_.counters.changes;
@@ -160,30 +175,46 @@ void RequestRouter::store(const crdt::Now& now, const Delivery& delivery, const 
                std::string("stored ").append(outcome.verb) + " in " + key);
   }
   if (outcome.confirmation && delivers<slack::ButtonPress>(delivery)) outcome.reply.reset();
-  held_.hold(now.steady, committed->seq, respond(now, delivery, outcome.reply));
+  held_.hold(now.steady, committed->seq, respond_with(delivery, outcome));
 }
 
-HttpReply RequestRouter::respond(const crdt::Now& now, const Delivery& delivery,
+HttpReply RequestRouter::respond_with(const Delivery& delivery, slack::Outcome& outcome) {
+  if (outcome.overload != slack::Overload::kNone) {
+    HttpReply reply{delivery.exchange, 503, "text/plain", "The event cannot be queued.\n"};
+    if (outcome.overload == slack::Overload::kNoRetry)
+      reply.headers.emplace_back("X-Slack-No-Retry", "1");
+    return reply;
+  }
+  if (outcome.body.empty()) return respond(delivery, outcome.reply);
+  return {delivery.exchange, 200, kJson, std::move(outcome.body)};
+}
+
+HttpReply RequestRouter::respond(const Delivery& delivery,
                                  const std::optional<slack::Message>& message) {
   const slack::SlashCommand* command = slack::command_in(delivery.request);
-  if (!message || command == nullptr) return empty_reply(delivery);
+  if (!message || command == nullptr || command->channel_id.empty()) return empty_reply(delivery);
   std::string body = slack::to_ephemeral_json(*message);
   if (delivers<slack::SlashCommand>(delivery))
     return {delivery.exchange, 200, kJson, std::move(body)};
   // Slack ignores the response to a press. A late message would confuse, so it is not retried.
-  calls_.call(now.steady, {command->installation(), slack::kPostEphemeral},
-              slack::ephemeral_arguments(command->channel_id, command->user_id, body));
+  routes_.find(delivery.request)
+      ->calls()
+      .call({command->installation(), slack::kPostEphemeral},
+            slack::ephemeral_arguments(command->channel_id, command->user_id, body), {});
   return empty_reply(delivery);
 }
 
 // After a 503 Slack retries an event, but shows a user nothing. The shipped HAProxy configuration
 // tries other peers and turns the last 503 into a 200.
-void RequestRouter::decline(const crdt::Now& now, const Delivery& delivery, std::string_view text) {
+void RequestRouter::decline(const Delivery& delivery, std::string_view text) {
+  // Any 200 would close a modal and discard what the user entered.
+  if (delivers<slack::ViewSubmission>(delivery))
+    return send({delivery.exchange, 503, "text/plain", std::string(text)});
   const slack::Message message = slack::plain_message(text);
   if (delivery.balanced || delivers<slack::EventCallback>(delivery)) {
     return send({delivery.exchange, 503, kJson, slack::to_ephemeral_json(message)});
   }
-  send(respond(now, delivery, message));
+  send(respond(delivery, message));
 }
 
 void RequestRouter::send(HttpReply reply) { core_.effects.replies.push_back(std::move(reply)); }

@@ -22,8 +22,8 @@ struct Delivery {
 
 class RequestRouter {
  public:
-  RequestRouter(ReplicaCore& core, const FeatureHosts& hosts, SlackCalls& calls, HeldReplies& held)
-      : core_(core), routes_(hosts), calls_(calls), held_(held) {}
+  RequestRouter(ReplicaCore& core, const FeatureHosts& hosts, HeldReplies& held)
+      : core_(core), routes_(hosts), held_(held) {}
 
   // Replies exactly once, now or in a later batch.
   void serve(const crdt::Now& now, Delivery delivery);
@@ -41,23 +41,22 @@ class RequestRouter {
   // Returns false, without replying, if `may_defer` is set and the feature defers the request.
   [[nodiscard]] bool dispatch(const crdt::Now& now, const Delivery& delivery, bool may_defer);
   // Returns the document, or declines the request and returns nullptr.
-  [[nodiscard]] const crdt::Document* admit(const crdt::Now& now, const Delivery& delivery,
-                                            const std::string& key);
+  [[nodiscard]] const crdt::Document* admit(const Delivery& delivery, const std::string& key);
   // Answers a retry. Returns false if the stored reply is needed and is not available.
   [[nodiscard]] bool replay(const Delivery& delivery, const crdt::Document& document);
   void store(const crdt::Now& now, const Delivery& delivery, const std::string& key,
              slack::Outcome& outcome);
 
   // Returns the acknowledgement. After a button press it sends `message` through the Web API.
-  [[nodiscard]] HttpReply respond(const crdt::Now& now, const Delivery& delivery,
+  [[nodiscard]] HttpReply respond(const Delivery& delivery,
                                   const std::optional<slack::Message>& message);
+  [[nodiscard]] HttpReply respond_with(const Delivery& delivery, slack::Outcome& outcome);
   // Refuses a request that another peer could serve.
-  void decline(const crdt::Now& now, const Delivery& delivery, std::string_view text);
+  void decline(const Delivery& delivery, std::string_view text);
   void send(HttpReply reply);
 
   ReplicaCore& core_;
   RouteTable routes_;
-  SlackCalls& calls_;
   HeldReplies& held_;
   std::vector<Deferred> deferred_;  // Ordered by deadline.
 };

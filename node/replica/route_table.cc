@@ -12,7 +12,7 @@ RouteTable::RouteTable(const FeatureHosts& hosts) {
         CHECK(unclaimed);
       }
     };
-    add(commands_, host->manifest().commands);
+    for (const auto& command : host->manifest().commands) add(commands_, {command.name});
     add(action_prefixes_, host->manifest().action_prefixes);
     add(events_, host->manifest().events);
   }
@@ -30,11 +30,13 @@ FeatureHost* RouteTable::find(const slack::Request& request) const {
   if (const auto* event = std::get_if<slack::EventCallback>(&request)) {
     return exact(events_, event->event_type);
   }
+  const auto* press = std::get_if<slack::ButtonPress>(&request);
+  const auto* view = std::get_if<slack::ViewSubmission>(&request);
+  if (press == nullptr && view == nullptr) return nullptr;
+  const std::string& action = press != nullptr ? press->action_id : view->callback_id;
   FeatureHost* longest = nullptr;
-  if (const auto* press = std::get_if<slack::ButtonPress>(&request)) {
-    for (const auto& [prefix, host] : action_prefixes_) {  // Longer matches sort later.
-      if (press->action_id.starts_with(prefix)) longest = host;
-    }
+  for (const auto& [prefix, host] : action_prefixes_) {  // Longer matches sort later.
+    if (action.starts_with(prefix)) longest = host;
   }
   return longest;
 }

@@ -31,37 +31,42 @@ crdt::Instant SlackCalls::next_at(crdt::Instant now, const slack::CallTarget& ta
     if (outage != outages_.end()) at = std::max(at, outage->second.until);
   };
   wait_for(target.method);
-  if (target.token.empty()) wait_for({});
+  if (target.uses_bot()) wait_for({});
   return at;
 }
 
-std::optional<slack::CallId> SlackCalls::call(crdt::Instant now, const slack::CallTarget& target,
-                                              std::string arguments, OnResult on_result) {
-  if (!enabled() || next_at(now, target) > now) return std::nullopt;
+bool SlackCalls::call(crdt::Instant now, const slack::CallTarget& target,
+                      const std::string& bot_token, std::string arguments,
+                      slack::OnCallResult on_result) {
+  if (!enabled() || next_at(now, target) > now) return false;
   budget_.spend(now, target.installation, target.method, target.channel);
-  const ApiCallId id{next_id_++};
-  core_.effects.calls.push_back(
-      {id, target.installation, target.method, std::move(arguments), target.token});
-  in_flight_.emplace(id, InFlight{target, std::move(on_result)});
+  ApiCall call{draw_id(), target.installation, target.method, "{}",
+               target.uses_bot() ? bot_token : target.token};
+  (target.method == slack::kSetPhoto ? call.image : call.body) = std::move(arguments);
+  in_flight_.emplace(call.call, InFlight{target, bot_token.empty(), std::move(on_result)});
+  core_.effects.calls.push_back(std::move(call));
   ++sent_;
-  return slack::CallId{id.value};
+  return true;
 }
 
 void SlackCalls::complete(const crdt::Now& now, const ApiAnswer& answer) {
   using slack::ApiVerdict;
   const auto entry = in_flight_.extract(answer.call);
   if (!entry) return;
-  const auto& [target, on_result] = entry.mapped();
-  const auto outcome = answer.unsent ? slack::ApiOutcome{ApiVerdict::kUnsent, "not sent"}
-                                     : slack::read_answer(answer.status, answer.body);
+  const auto& [target, configured_token, on_result] = entry.mapped();
+  auto outcome = answer.unsent ? slack::ApiOutcome{ApiVerdict::kUnsent, "not sent"}
+                               : slack::read_answer(answer.status, answer.body);
+  if (answer.date != crdt::WallTime{}) outcome.date = answer.date;
   const bool unanswered = answer.unsent || outcome.verdict == ApiVerdict::kUnknown;
   const bool bad_transport = unanswered && answer.status != 200;
-  const bool bad_token = target.token.empty() && outcome.verdict == ApiVerdict::kNoAccess;
+  const bool bad_token = target.uses_bot() && outcome.verdict == ApiVerdict::kNoAccess;
   track_outage(now.steady, {target.installation, target.method}, target.channel, bad_transport);
-  if (target.token.empty() && !unanswered) {
+  if (target.uses_bot() && !unanswered) {
     track_outage(now.steady, {target.installation, {}}, {}, bad_token);
   }
-  failures_in_a_row_ = bad_transport || bad_token ? failures_in_a_row_ + 1 : 0;
+  // All peers share the tokens from OAuth. not_authed means that the workspace has no token.
+  const bool own_fault = bad_token && configured_token && outcome.error != "not_authed";
+  failures_in_a_row_ = bad_transport || own_fault ? failures_in_a_row_ + 1 : 0;
   if (failures_in_a_row_ >= kFailuresToStepAside && core_.peer->reach().linked > 0) {
     aside_since_ = now.steady;
   }
@@ -74,7 +79,7 @@ void SlackCalls::complete(const crdt::Now& now, const ApiAnswer& answer) {
   } else if (outcome.verdict != ApiVerdict::kDone) {
     ++refused_;
   }
-  if (on_result) on_result(now, {answer.call.value}, outcome);
+  on_result(outcome);
 }
 
 void SlackCalls::track_outage(crdt::Instant now, const OutageKey& key, const std::string& channel,

@@ -23,16 +23,17 @@ namespace node {
 
 class SlackCalls {
  public:
-  using OnResult = std::function<void(const crdt::Now&, slack::CallId, const slack::ApiOutcome&)>;
-
   // Ids start at the random replica id, because calls of a previous Replica may still be answered.
   explicit SlackCalls(ReplicaCore& core) : core_(core), next_id_(core.self.value >> 1) {}
 
   [[nodiscard]] crdt::Instant next_at(crdt::Instant now, const slack::CallTarget& target);
 
-  // Returns nothing if this peer cannot call Slack or next_at() is in the future.
-  std::optional<slack::CallId> call(crdt::Instant now, const slack::CallTarget& target,
-                                    std::string arguments, OnResult on_result = {});
+  [[nodiscard]] ApiCallId draw_id() { return {next_id_++}; }
+
+  // Returns false if this peer cannot call Slack or next_at() is in the future. An empty
+  // `bot_token` selects the configured one.
+  bool call(crdt::Instant now, const slack::CallTarget& target, const std::string& bot_token,
+            std::string arguments, slack::OnCallResult on_result);
 
   // Ignores answers to unknown calls.
   void complete(const crdt::Now& now, const ApiAnswer& answer);
@@ -46,7 +47,8 @@ class SlackCalls {
  private:
   struct InFlight {
     slack::CallTarget target;
-    OnResult on_result;
+    bool configured_token = false;
+    slack::OnCallResult on_result;
   };
 
   struct Outage {
@@ -67,7 +69,7 @@ class SlackCalls {
   std::map<ApiCallId, InFlight> in_flight_;
   slack::RateBudget budget_;
   std::map<OutageKey, Outage> outages_;
-  int failures_in_a_row_ = 0;  // Of the transport or the bot token.
+  int failures_in_a_row_ = 0;  // Of the transport or the configured bot token.
   std::optional<crdt::Instant> aside_since_;
   std::uint64_t sent_ = 0;
   std::uint64_t rate_limited_ = 0;

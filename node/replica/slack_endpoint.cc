@@ -27,6 +27,7 @@ void SlackEndpoint::serve(const crdt::Now& now, const HttpRequest& http) {
   if (const auto* verification = std::get_if<slack::UrlVerification>(&parsed)) {
     return core_.reply(http, 200, slack::challenge_reply(*verification));
   }
+  if (auto* event = std::get_if<slack::EventCallback>(&parsed)) event->retry = http.retry;
   router_.serve(now, {std::move(parsed), http.exchange, http.uuid, http.balanced});
 }
 

@@ -2,26 +2,28 @@
 
 #include <algorithm>
 
+#include "slack/incident/model/channel_key.h"
 #include "slack/incident/model/tasks.h"
 
 namespace node {
 namespace {
 
-// Counting conflicts reads every document; beyond this the status would hold up commands.
+// Counting conflicts reads every channel; beyond this the status would hold up commands.
 constexpr std::uint64_t kCountConflictsMax = 1'000;
 
 }  // namespace
 
 std::optional<std::uint64_t> StatusReporter::count_conflicts() {
-  if (core_.repository.digest().documents > kCountConflictsMax) return std::nullopt;
+  const std::vector<std::string> keys =
+      core_.repository.document_keys(slack::kChannelKeyPrefix, {}, kCountConflictsMax + 1);
+  if (keys.size() > kCountConflictsMax) return std::nullopt;
   std::uint64_t count = 0;
-  const auto scanned =
-      core_.repository.scan_documents([&](const std::string&, const crdt::Document& document) {
-        const slack::incident::TaskList list = slack::incident::read_tasks(document);
-        count += std::count_if(list.tasks.begin(), list.tasks.end(),
-                               [](const auto& task) { return task.in_conflict(); });
-      });
-  if (!scanned) return std::nullopt;
+  for (const std::string& key : keys) {
+    const auto document = core_.repository.copy_of(key);
+    if (!document) return std::nullopt;
+    const slack::incident::TaskList list = slack::incident::read_tasks(*document);
+    count += std::ranges::count_if(list.tasks, [](const auto& task) { return task.in_conflict(); });
+  }
   return count;
 }
 

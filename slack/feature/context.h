@@ -4,33 +4,42 @@
 // after that transaction is durable.
 #pragma once
 
-#include <compare>
 #include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
 #include "crdt/document/edit.h"
 #include "crdt/repository/repository.h"
+#include "slack/feature/picture.h"
+#include "slack/feature/sample.h"
+#include "slack/feature/settings.h"
+#include "slack/feature/vault.h"
 #include "slack/inbound/request.h"
+#include "slack/outbound/web_api.h"
 
 namespace slack {
 
-struct CallId {
-  std::uint64_t value = 0;
+using OnCallResult = std::function<void(const ApiOutcome&)>;
+using OnPicture = std::function<void(const PictureOutcome&)>;
 
-  auto operator<=>(const CallId&) const = default;
-};
+// The UUID that marks a request's log lines on all peers. Zero stands for none.
+using TraceId = crdt::RequestId;
 
 // The parts of a Web API call that determine its credentials and rate limits.
 struct CallTarget {
   std::string installation;  // Workspace (T...) or organization (E...).
   std::string_view method;   // A static string, such as "chat.update".
   std::string channel{};     // Set to apply the limit of one message per channel and second.
-  std::string token{};       // Empty selects the configured bot token.
+  std::string token{};       // A user's token.
+  // Without `token`, use the installation's bot token, or else the configured one.
+  bool bot = true;
+
+  [[nodiscard]] bool uses_bot() const { return bot && token.empty(); }
 };
 
 struct ClusterView {
@@ -45,6 +54,9 @@ class FeatureContext {
  public:
   virtual ~FeatureContext() = default;
 
+  [[nodiscard]] virtual const AppSettings& settings() const = 0;
+  [[nodiscard]] virtual const Vault& vault() const = 0;
+
   // This peer's clocks. Use `steady` for deadlines.
   [[nodiscard]] virtual const crdt::Now& now() const = 0;
   // The time according to recent Slack requests, or this peer's wall clock if there were none.
@@ -53,6 +65,12 @@ class FeatureContext {
   // Returns an empty document for an unknown key, and an error while the stored one is corrupt.
   // The pointer is valid until the next document(), edit(), update() or commit().
   [[nodiscard]] virtual crdt::Result<const crdt::Document*> document(const std::string& key) = 0;
+  // Like document(), but bypasses the cache and leaves other documents' pointers valid.
+  [[nodiscard]] virtual crdt::Result<crdt::Document> copy_of(const std::string& key) = 0;
+  // Returns up to `count` keys that start with `prefix` and sort after `after`.
+  [[nodiscard]] virtual std::vector<std::string> document_keys(std::string_view prefix,
+                                                               std::string_view after,
+                                                               std::size_t count) = 0;
   // Returns a hash that changes with every change to the document. Cheaper than reading it.
   [[nodiscard]] virtual crdt::Result<std::uint64_t> version(const std::string& key) = 0;
   [[nodiscard]] virtual crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) = 0;
@@ -71,10 +89,15 @@ class FeatureContext {
 
   // Returns the earliest time at which the shared rate limiter admits the call.
   [[nodiscard]] virtual crdt::Instant next_call_at(const CallTarget& target) const = 0;
-  // Sends one call with JSON `arguments`, at most once. Feature::completed() receives the result,
-  // unless the replica restarts first. Returns nothing if the peer cannot call Slack or
-  // next_call_at() is in the future.
-  virtual std::optional<CallId> call(const CallTarget& target, std::string arguments) = 0;
+  // Sends one call, at most once. `arguments` is JSON, or the picture for users.setPhoto. Returns
+  // false if the peer cannot call Slack or next_call_at() is in the future. Like all callbacks,
+  // `on_result` runs later, and not at all if the replica restarts first.
+  virtual bool call(const CallTarget& target, std::string arguments, OnCallResult on_result) = 0;
+  // Like call(), but waits up to ten seconds for the rate limiter, and then reports kUnsent.
+  virtual void call_soon(const CallTarget& target, std::string arguments,
+                         OnCallResult on_result) = 0;
+  virtual void convert_picture(const std::string& installation, PictureJob job,
+                               OnPicture on_result) = 0;
 
   // Whether this peer should do the work named by `key` now. Each side of a partition has an
   // owner, so the work must tolerate being done twice.
@@ -83,6 +106,10 @@ class FeatureContext {
   [[nodiscard]] virtual bool all_peers_support(std::uint16_t version) const = 0;
   [[nodiscard]] virtual ClusterView cluster() const = 0;
 
+  // The request that Feature::handle() or Feature::serve() is processing.
+  [[nodiscard]] virtual TraceId trace() const = 0;
+  virtual void log(const TraceId& trace, std::string text) = 0;
+  virtual void sample(Metric metric, double value) = 0;
   virtual void warn(std::string text) = 0;
   // REQUIRES a counter that the manifest declares.
   virtual void count(std::string_view counter) = 0;

@@ -26,15 +26,21 @@ class Feature {
 
   [[nodiscard]] virtual Manifest manifest() const = 0;
 
+  // Called first. The feature may keep the context, but must not use it yet.
+  virtual void start(FeatureContext&) {}
+
   // --- Requests ---
+
+  // Serves a route that the manifest lists. Call `respond` exactly once, now or later.
+  virtual void serve(const RouteRequest&, const Respond& /*respond*/) {}
 
   // Returns the key of the document that a request reads or changes. The replica detects retries
   // in that document. An empty or invalid key acknowledges the request without handling it.
   [[nodiscard]] virtual std::string document_key(const Request&) const { return {}; }
 
-  // Handles an authenticated request that the manifest lists. Return the change in the outcome;
-  // do not commit it. `key` is the result of document_key(). Its document has just been loaded, so
-  // reading or editing it cannot fail unless another document is read first.
+  // Handles an authenticated request that the manifest lists. Return the change in the outcome, or
+  // commit it here if repeating it is harmless. `key` is the result of document_key(). Its document
+  // has just been loaded, so reading or editing it cannot fail unless another one is read first.
   [[nodiscard]] virtual Outcome handle(FeatureContext&, const Request&,
                                        const std::string& /*key*/) {
     return {};
@@ -53,9 +59,6 @@ class Feature {
 
   // Runs at the end of every batch, so it must be cheap when idle. Returns the next deadline.
   virtual std::optional<crdt::Instant> tick(FeatureContext&) { return {}; }
-
-  // Receives the result of FeatureContext::call().
-  virtual void completed(FeatureContext&, CallId, const ApiOutcome&) {}
 
   [[nodiscard]] virtual Backlog backlog() const { return {}; }
 };

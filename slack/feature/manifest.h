@@ -3,8 +3,11 @@
 
 #include <cstdint>
 #include <limits>
+#include <set>
 #include <string_view>
 #include <vector>
+
+#include "slack/feature/route.h"
 
 namespace slack {
 
@@ -13,15 +16,29 @@ struct CounterInfo {
   std::string_view help;
 };
 
+struct CommandInfo {
+  std::string_view name;  // Such as "/poll". "" takes unclaimed commands.
+  std::string_view description{};
+  std::string_view usage_hint{};
+};
+
+// OAuth scopes.
+struct Scopes {
+  std::set<std::string_view> bot;
+  std::set<std::string_view> user;
+};
+
 // All views must refer to static strings.
 struct Manifest {
   std::string_view name;  // Announced to peers and stored with the log cursor. Never rename it.
   std::uint16_t version = 1;
 
   // Requests to route to Feature::handle(). No two features may list the same entry.
-  std::vector<std::string_view> commands{};         // Such as "/poll". "" takes unclaimed commands.
-  std::vector<std::string_view> action_prefixes{};  // Of a button's action_id. The longest wins.
-  std::vector<std::string_view> events{};           // Event types, such as "user_change".
+  std::vector<CommandInfo> commands{};
+  // Prefixes of a button's action_id or a modal's callback_id. The longest match wins.
+  std::vector<std::string_view> action_prefixes{};
+  std::vector<std::string_view> events{};  // Event types, such as "user_change".
+  std::vector<Route> routes{};             // For Feature::serve().
 
   // Prefixes of the document and record keys to report to Feature::changed().
   std::vector<std::string_view> key_prefixes{};
@@ -29,6 +46,7 @@ struct Manifest {
   std::uint64_t initial_rows = std::numeric_limits<std::uint64_t>::max();
 
   std::vector<std::string_view> bot_scopes{};
+  std::vector<std::string_view> user_scopes{};
   std::vector<CounterInfo> counters{};
 
   // If set, a peer that cannot call Slack neither runs nor announces the feature. Such a
@@ -36,6 +54,9 @@ struct Manifest {
   bool needs_bot_token = false;
   // If set, releases that announce no features run this one too and may own its work.
   bool predates_announcements = false;
+  // If set, a peer without OAuth settings runs the feature but does not announce it, so that peers
+  // with those settings never leave work to it.
+  bool prefers_oauth = false;
 };
 
 }  // namespace slack

@@ -12,6 +12,9 @@
 
 namespace slack {
 
+// Whether an event is refused with status 503, and whether Slack should send it again.
+enum class Overload { kNone, kRetry, kNoRetry };
+
 struct Outcome {
   // Encodes what a delta changes in a document, for the request record.
   using Describe = std::string (*)(const crdt::Document&, const crdt::Delta&,
@@ -24,6 +27,9 @@ struct Outcome {
   // The request refers to a change that has not reached this peer. The replica calls handle() again
   // for up to a second, and sends `reply` if the change does not arrive.
   bool defer = false;
+  // A JSON response to send instead of `reply`. It is not stored, so a retry gets `reply`.
+  std::string body{};
+  Overload overload = Overload::kNone;
 
   // The change to the document named by Feature::document_key(), from FeatureContext::edit().
   std::optional<crdt::Edit> edit{};

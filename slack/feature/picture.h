@@ -22,6 +22,10 @@ enum class PictureOrigin {
   kSlackFile = 4,  // The private URL of a file in Slack. It needs the bot token.
 };
 
+[[nodiscard]] inline bool is_in_slack(PictureOrigin origin) {
+  return origin == PictureOrigin::kAvatar || origin == PictureOrigin::kSlackFile;
+}
+
 struct PictureJob {
   PictureOrigin origin = PictureOrigin::kUpload;
   std::string source;  // The URL, or the file for kUpload.

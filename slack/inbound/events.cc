@@ -29,6 +29,10 @@ Request parse_callback(const json& envelope, std::string_view body, crdt::WallTi
   callback.api_app_id = string_at(envelope, "api_app_id");
   callback.team_id = string_at(envelope, "team_id");
   callback.enterprise_id = string_at(envelope, "enterprise_id");
+  for (const json& authorization : child(envelope, "authorizations")) {
+    if (!callback.enterprise_id.empty()) break;
+    callback.enterprise_id = string_at(authorization, "enterprise_id");
+  }
   callback.is_enterprise_install = enterprise_install(envelope) && !callback.enterprise_id.empty();
   callback.event_id = string_at(envelope, "event_id");
   callback.event_type = string_at(*event, "type");

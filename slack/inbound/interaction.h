@@ -1,4 +1,4 @@
-// Interactions: what Slack says when somebody presses a button of a message.
+// Parses button presses and modal submissions.
 #pragma once
 
 #include <string_view>
@@ -7,7 +7,7 @@
 
 namespace slack {
 
-// `payload` is the form's field of that name. Anything but a block action is an UnknownEvent.
+// `payload` is the form's field of that name. Any other interaction is an UnknownEvent.
 [[nodiscard]] Request parse_interaction(std::string_view payload, crdt::WallTime signed_at);
 
 }  // namespace slack

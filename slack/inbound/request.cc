@@ -3,6 +3,7 @@
 namespace slack {
 
 const SlashCommand* command_in(const Request& request) {
+  if (const auto* view = std::get_if<ViewSubmission>(&request)) return &view->command;
   const auto* press = std::get_if<ButtonPress>(&request);
   return press != nullptr ? &press->command : std::get_if<SlashCommand>(&request);
 }

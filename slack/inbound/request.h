@@ -24,6 +24,13 @@ inline constexpr std::string_view kCommandName = "/ir";
 // Slack's ids have 9 to 11 characters; they become parts of keys and paths.
 inline constexpr std::size_t kSlackIdCharsMax = 32;
 
+// The workspace and Enterprise Grid organization that a request or a token belongs to.
+struct Tenant {
+  std::string team;
+  std::string enterprise{};
+  bool organization_wide = false;  // The whole organization installed the app.
+};
+
 // What of a slash command is used.
 struct SlashCommand {
   std::string team_id;
@@ -36,6 +43,9 @@ struct SlashCommand {
   std::string text;     // On the wire: mentions and entities as Slack wrote them.
   crdt::WallTime signed_at;
   crdt::RequestId id;
+  std::string trigger_id{};  // Allows opening a modal for three seconds.
+
+  [[nodiscard]] Tenant tenant() const { return {team_id, enterprise_id, is_enterprise_install}; }
 
   // Whose channel this is: the enterprise's where the whole of it installed the app, else the
   // team's.
@@ -49,6 +59,15 @@ struct ButtonPress {
   SlashCommand command;
   std::string block_id;   // What was shown beside it: slack/incident/model/click.h.
   std::string action_id;  // Selects the feature that handles the press.
+  std::string view_id{};  // Set if the button is in a modal. The command then has no channel.
+};
+
+// A submitted modal.
+struct ViewSubmission {
+  SlashCommand command;     // Identifies the sender. It has no channel and no text.
+  std::string callback_id;  // Selects the feature, like a button's action_id.
+  std::string private_metadata;
+  std::string values_json;  // view.state.values
 };
 
 // Slack asks whether this URL is ours; the answer repeats the challenge.
@@ -70,6 +89,9 @@ struct EventCallback {
   std::string event_json;  // The inner event.
   crdt::WallTime signed_at;
   crdt::RequestId id;
+  bool retry = false;  // Slack has tried to deliver it before.
+
+  [[nodiscard]] Tenant tenant() const { return {team_id, enterprise_id, is_enterprise_install}; }
 };
 
 // More than 30,000 events an hour: Slack holds events of this team back.
@@ -89,7 +111,7 @@ struct Rejection {
 };
 
 using Request = std::variant<SlashCommand, ButtonPress, UrlVerification, SslCheck, EventCallback,
-                             AppRateLimited, UnknownEvent, Rejection>;
+                             AppRateLimited, UnknownEvent, Rejection, ViewSubmission>;
 
 // Identifies a request that may change data.
 struct RequestOrigin {
@@ -98,10 +120,10 @@ struct RequestOrigin {
   crdt::WallTime signed_at;  // When Slack sent it.
 };
 
-// Returns the command that was typed or that a button stands for, or nullptr.
+// Returns the command that was typed or that a button or a modal stands for, or nullptr.
 [[nodiscard]] const SlashCommand* command_in(const Request& request);
 
-// REQUIRES a SlashCommand, ButtonPress or EventCallback.
+// REQUIRES a SlashCommand, ButtonPress, ViewSubmission or EventCallback.
 [[nodiscard]] RequestOrigin request_origin(const Request& request);
 
 }  // namespace slack

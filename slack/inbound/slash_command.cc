@@ -7,7 +7,6 @@
 #include "slack/text/ascii.h"
 
 namespace slack {
-namespace {
 
 bool is_slack_id(std::string_view id) {
   return !id.empty() && id.size() <= kSlackIdCharsMax &&
@@ -15,8 +14,6 @@ bool is_slack_id(std::string_view id) {
            return is_letter(c) || is_digit(c) || c == '-' || c == '_' || c == '.';
          });
 }
-
-}  // namespace
 
 std::optional<Rejection> validate_ids(const SlashCommand& command) {
   if (!is_slack_id(command.installation())) return Rejection{400, "the form names no team"};
@@ -32,7 +29,7 @@ Request parse_slash_command(const FieldReader& field, crdt::WallTime signed_at,
       text("team_id"),    text("enterprise_id"), field("is_enterprise_install") == "true",
       text("channel_id"), text("user_id"),       text("user_name"),
       text("command"),    text("text"),          signed_at,
-      crdt::RequestId{}};
+      crdt::RequestId{},  text("trigger_id")};
   if (!command.command.starts_with('/')) return Rejection{400, "the form names no command"};
   if (auto rejection = validate_ids(command)) return *std::move(rejection);
   const bool unnamed = crdt::planted(crdt::Bug::kNamedBySignature);

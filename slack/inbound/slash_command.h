@@ -16,6 +16,9 @@ using FieldReader = std::function<std::string_view(std::string_view name)>;
 [[nodiscard]] Request parse_slash_command(const FieldReader& field, crdt::WallTime signed_at,
                                           std::string_view delivery_id);
 
+// Whether `id` can be part of a key.
+[[nodiscard]] bool is_slack_id(std::string_view id);
+
 // Rejects a team, channel or user id that cannot be part of a key.
 [[nodiscard]] std::optional<Rejection> validate_ids(const SlashCommand& command);
 

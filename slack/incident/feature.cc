@@ -17,12 +17,13 @@ class IncidentFeature final : public Feature {
   // Operators may give the command any name, and board buttons have no common prefix.
   [[nodiscard]] Manifest manifest() const override {
     return {.name = "incident",
-            .commands = {""},
+            .commands = {{"", "Track this channel's incident tasks", "add TEXT | done 3 | help"}},
             .action_prefixes = {""},
             .bot_scopes = {"commands", "chat:write"}};
   }
 
   [[nodiscard]] std::string document_key(const Request& request) const override {
+    if (command_in(request)->channel_id.empty()) return {};  // From a modal.
     const auto* press = std::get_if<ButtonPress>(&request);
     if (press != nullptr && (press->command.text.empty() || !decode_seen(press->block_id))) {
       return {};  // Not a board's button.

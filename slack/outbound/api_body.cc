@@ -3,13 +3,16 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "slack/outbound/web_api.h"
 #include "slack/text/form.h"
 #include "slack/text/json_reader.h"
 
 namespace slack {
 
 ApiBody api_body(std::string_view method, std::string arguments) {
-  if (!method.starts_with("conversations.")) {
+  const bool takes_form = method.starts_with("conversations.") || method == kOAuthAccess ||
+                          (method.starts_with("users.") && method != kSetProfile);
+  if (!takes_form) {
     return {"application/json; charset=utf-8", std::move(arguments)};
   }
   ApiBody body{"application/x-www-form-urlencoded", {}};

@@ -16,6 +16,9 @@ using crdt::Instant;
 int per_minute(std::string_view method) {
   if (method == kAddPin || method == kRemovePin) return 18;
   if (method == kPostMessage || method == kPostEphemeral) return 90;
+  if (method == kSetPhoto || method == kDeletePhoto) return 18;
+  if (method == kGetProfile || method == kUserInfo || method.starts_with("views.")) return 90;
+  if (method == kOAuthAccess || method == kTestAuth) return 90;
   return 45;
 }
 

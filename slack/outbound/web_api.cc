@@ -38,6 +38,8 @@ std::string ts_of(crdt::WallTime time) {
 
 }  // namespace
 
+nlohmann::json ApiOutcome::json() const { return parse_json(body).value_or(nullptr); }
+
 ApiVerdict classify_error(std::string_view error) {
   using enum ApiVerdict;
   static const std::map<std::string_view, ApiVerdict> kVerdicts = {

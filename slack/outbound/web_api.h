@@ -7,6 +7,8 @@
 // Source   docs.slack.dev/reference/methods; rate limits: slack/outbound/rate_budget.h.
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,6 +24,15 @@ inline constexpr std::string_view kDeleteMessage = "chat.delete";
 inline constexpr std::string_view kAddPin = "pins.add";
 inline constexpr std::string_view kRemovePin = "pins.remove";
 inline constexpr std::string_view kReadHistory = "conversations.history";
+inline constexpr std::string_view kTestAuth = "auth.test";
+inline constexpr std::string_view kOAuthAccess = "oauth.v2.access";
+inline constexpr std::string_view kUserInfo = "users.info";
+inline constexpr std::string_view kGetProfile = "users.profile.get";
+inline constexpr std::string_view kSetProfile = "users.profile.set";
+inline constexpr std::string_view kSetPhoto = "users.setPhoto";
+inline constexpr std::string_view kDeletePhoto = "users.deletePhoto";
+inline constexpr std::string_view kOpenView = "views.open";
+inline constexpr std::string_view kUpdateView = "views.update";
 
 // What a message says: a fallback in mrkdwn, and its blocks as a JSON array.
 struct MessageText {
@@ -63,6 +74,15 @@ struct ApiOutcome {
   std::string error;    // Slack's error code, such as "not_in_channel". Empty for kDone.
   std::string body;     // The response body, for kDone.
   std::string scope{};  // For kMissingScope: the scope that Slack asks for, if it names one.
+  std::optional<crdt::WallTime> date{};  // Slack's time of the response, in whole seconds.
+
+  // Returns the parsed body, or a null value.
+  [[nodiscard]] nlohmann::json json() const;
+  // Whether the call failed for a reason that has nothing to do with its token or arguments.
+  [[nodiscard]] bool transient() const {
+    return verdict == ApiVerdict::kUnknown || verdict == ApiVerdict::kUnsent ||
+           verdict == ApiVerdict::kRateLimited;
+  }
 };
 
 [[nodiscard]] ApiVerdict classify_error(std::string_view error);

@@ -18,4 +18,11 @@ inline std::string to_lower(std::string_view text) {
   return out;
 }
 
+// Removes surrounding spaces, tabs and line breaks.
+constexpr std::string_view trim(std::string_view text) {
+  constexpr std::string_view kBlank = " \t\r\n";
+  text = text.substr(0, text.find_last_not_of(kBlank) + 1);
+  return text.empty() ? text : text.substr(text.find_first_not_of(kBlank));
+}
+
 }  // namespace slack

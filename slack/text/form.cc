@@ -95,6 +95,10 @@ crdt::Result<Form> Form::parse(std::string_view body) {
   return form;
 }
 
+bool Form::has(std::string_view name) const {
+  return std::ranges::any_of(fields_, [&](const Field& field) { return field.name == name; });
+}
+
 std::string_view Form::at(std::string_view name) const {
   for (const Field& field : fields_) {
     if (field.name == name) return field.value;

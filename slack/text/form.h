@@ -34,6 +34,7 @@ class Form {
 
   // The field's value; empty where there is none, for Slack leaves out what it has no value for.
   [[nodiscard]] std::string_view at(std::string_view name) const;
+  [[nodiscard]] bool has(std::string_view name) const;
 
   [[nodiscard]] std::size_t size() const { return fields_.size(); }
 

@@ -44,6 +44,16 @@ const nlohmann::json* member(const nlohmann::json& value, std::string_view name)
   return found == value.end() ? nullptr : &*found;
 }
 
+const nlohmann::json& child(const nlohmann::json& value, std::string_view name) {
+  static const nlohmann::json kNull;
+  const nlohmann::json* found = member(value, name);
+  return found != nullptr ? *found : kNull;
+}
+
+std::string json_text(const nlohmann::json& value) {
+  return value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
 std::string string_at(const nlohmann::json& object, std::string_view name) {
   const nlohmann::json* found = member(object, name);
   return found != nullptr && found->is_string() ? found->get<std::string>() : std::string();

@@ -26,5 +26,10 @@ inline constexpr std::size_t kJsonNestingMax = 128;
 
 // The member, or nullptr where `value` is no object or has none of that name.
 [[nodiscard]] const nlohmann::json* member(const nlohmann::json& value, std::string_view name);
+// Like member(), but returns a null value for a missing member, so that calls can be nested.
+[[nodiscard]] const nlohmann::json& child(const nlohmann::json& value, std::string_view name);
+
+// The inverse of parse_json(). Invalid UTF-8 becomes U+FFFD.
+[[nodiscard]] std::string json_text(const nlohmann::json& value);
 
 }  // namespace slack

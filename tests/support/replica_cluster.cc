@@ -217,6 +217,10 @@ void ReplicaCluster::perform(Node& node, node::Effects effects) {
     auto answer = options_.slack(node.index, call);
     if (answer) submit_answer(node.index, *std::move(answer));
   }
+  for (const node::PictureCall& call : effects.pictures) {
+    if (options_.pictures)
+      CHECK(node.driver->submit(node::PictureAnswer{call.call, options_.pictures(call)}));
+  }
 }
 
 void ReplicaCluster::submit_answer(std::size_t index, node::ApiAnswer answer) {

@@ -61,6 +61,7 @@ class ReplicaCluster {
     std::function<std::optional<node::ApiAnswer>(std::size_t node, const node::ApiCall& call)>
         slack;
     std::function<void(std::size_t node, node::ReplicaConfig& config)> configure;
+    std::function<slack::PictureOutcome(const node::PictureCall& call)> pictures;
   };
 
   ReplicaCluster(std::size_t nodes, std::uint64_t seed);

@@ -43,14 +43,13 @@ std::optional<BoardState> ChannelBoard::read(FeatureContext& context) const {
   return state;
 }
 
-std::optional<CallId> ChannelBoard::start(FeatureContext& context, const BoardState& state,
-                                          const BoardStep& step) {
+bool ChannelBoard::start(FeatureContext& context, const BoardState& state, const BoardStep& step,
+                         const OnCallResult& on_result) {
   Call call{step, {.version = state.goal.version}};
   auto arguments = prepare(context, state.record, call);
-  if (!arguments) return std::nullopt;
-  const auto id = context.call(target(step), *std::move(arguments));
-  if (id) call_ = std::move(call);
-  return id;
+  if (!arguments || !context.call(target(step), *std::move(arguments), on_result)) return false;
+  call_ = std::move(call);
+  return true;
 }
 
 std::optional<std::string> ChannelBoard::prepare(FeatureContext& context, const BoardRecord& record,

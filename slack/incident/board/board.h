@@ -28,10 +28,10 @@ class ChannelBoard {
     return {id_.installation, step.method(), id_.channel};
   }
 
-  // Starts a step. Returns nothing if it needed no call or its record could not be written.
+  // Starts a step. Returns false if it needed no call or its record could not be written.
   // REQUIRES !calling(), and that the rate limiter admits target(step).
-  [[nodiscard]] std::optional<CallId> start(FeatureContext& context, const BoardState& state,
-                                            const BoardStep& step);
+  [[nodiscard]] bool start(FeatureContext& context, const BoardState& state, const BoardStep& step,
+                           const OnCallResult& on_result);
 
   [[nodiscard]] bool calling() const { return call_.has_value(); }
 

@@ -4,8 +4,8 @@
 #include <map>
 
 #include "crdt/base/deadline.h"
+#include "slack/feature/schedule.h"
 #include "slack/incident/board/board.h"
-#include "slack/incident/board/schedule.h"
 #include "slack/incident/board/step_timers.h"
 
 namespace slack::incident {
@@ -15,12 +15,8 @@ using crdt::Instant;
 
 // Users often make several changes in a row. They become one call.
 constexpr std::chrono::milliseconds kCoalesce{500};
-// How often a waiting peer checks whether it has become the owner or a partition has ended.
-constexpr std::chrono::milliseconds kPollEvery{500};
 // A waiting channel is examined this often, because its steps also depend on the time.
 constexpr std::chrono::minutes kReexamineEvery{1};
-// Time for other peers to repair a corrupt document.
-constexpr std::chrono::seconds kRepairWait{5};
 // Examining a channel reads its documents. These two limits keep requests from waiting for that.
 constexpr int kChannelsPerPass = 16;
 constexpr std::chrono::milliseconds kPassPause{10};
@@ -44,7 +40,7 @@ bool is_urgent(const BoardStep& step, const BoardRecord& record) {
   return !step.method().starts_with("pins.") && !record.failures.contains(step.method());
 }
 
-// Returns the time at which to check the lane again, or the current time if it is open.
+// The lane with no method opens when the cluster is not partitioned.
 Instant opens_at(FeatureContext& context, const Lane& lane) {
   const Instant now = context.now().steady;
   if (lane.method.empty()) return context.cluster().partitioned() ? now + kPollEvery : now;
@@ -97,29 +93,15 @@ class BoardFeature final : public Feature {
   std::optional<Instant> tick(FeatureContext& context) override {
     const Instant now = context.now().steady;
     if (!pass_at_ || *pass_at_ > now) return pass_at_;
+    const LaneGate gate = [&](const Lane& lane) { return opens_at(context, lane); };
     for (int i = 0; i < kChannelsPerPass; ++i) {
-      const auto id = next_channel(context);
+      const auto id = schedule_.next(now, gate);
       if (!id) break;
       examine(context, *id);
     }
-    pass_at_ = schedule_.next_time();
-    for (const Lane& lane : schedule_.lanes()) keep_earliest(pass_at_, opens_at(context, lane));
+    pass_at_ = schedule_.deadline(gate);
     if (pass_at_) pass_at_ = std::max(*pass_at_, now + kPassPause);
     return pass_at_;
-  }
-
-  void completed(FeatureContext& context, CallId call, const ApiOutcome& outcome) override {
-    const ChannelId id = calls_.extract(call).mapped();
-    const Instant now = context.now().steady;
-    PendingChannel& channel = channels_.at(id);
-    const std::string_view method = channel.board.finish(context, outcome);
-    if (outcome.verdict == ApiVerdict::kDone) {
-      channel.timers.succeeded(method);
-    } else if (outcome.verdict != ApiVerdict::kRateLimited) {
-      channel.timers.failed(now, method, outcome.verdict);
-    }
-    channel.queued_at = now;
-    examine_at(id, now);
   }
 
   [[nodiscard]] Backlog backlog() const override {
@@ -146,13 +128,17 @@ class BoardFeature final : public Feature {
     keep_earliest(pass_at_, time);
   }
 
-  // Lanes come first, so that a new change cannot take the turn of a channel that has waited.
-  std::optional<ChannelId> next_channel(FeatureContext& context) const {
+  void completed(FeatureContext& context, const ChannelId& id, const ApiOutcome& outcome) {
     const Instant now = context.now().steady;
-    for (const Lane& lane : schedule_.lanes()) {
-      if (opens_at(context, lane) <= now) return schedule_.first_in(lane);
+    PendingChannel& channel = channels_.at(id);
+    const std::string_view method = channel.board.finish(context, outcome);
+    if (outcome.verdict == ApiVerdict::kDone) {
+      channel.timers.succeeded(method);
+    } else if (outcome.verdict != ApiVerdict::kRateLimited) {
+      channel.timers.failed(now, method, outcome.verdict);
     }
-    return schedule_.first_due(now);
+    channel.queued_at = now;
+    examine_at(id, now);
   }
 
   // Starts the channel's first possible step, or schedules the channel, or forgets it.
@@ -211,18 +197,18 @@ class BoardFeature final : public Feature {
   void start(FeatureContext& context, const ChannelId& id, const BoardState& state,
              const BoardStep& step) {
     schedule_.cancel(id);
-    if (const auto call = channels_.at(id).board.start(context, state, step)) {
-      calls_.emplace(*call, id);
-    } else {
+    const auto done = [this, &context, id](const auto& outcome) {
+      completed(context, id, outcome);
+    };
+    if (!channels_.at(id).board.start(context, state, step, done)) {
       schedule_.wait_until(id, context.now().steady + kCoalesce);
     }
   }
 
   std::size_t channels_max_;
-  // Invariant: each channel is either in schedule_ or in calls_.
+  // Invariant: each channel is either in schedule_ or waiting for a response.
   std::map<ChannelId, PendingChannel> channels_;
-  BoardSchedule schedule_;
-  std::map<CallId, ChannelId> calls_;
+  Schedule<ChannelId> schedule_;
   std::optional<Instant> pass_at_;
 };
 

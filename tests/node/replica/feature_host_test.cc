@@ -32,7 +32,7 @@ class Tally final : public slack::Feature {
 
   slack::Manifest manifest() const override {
     return {.name = "tally",
-            .commands = {"/tally"},
+            .commands = {{"/tally"}},
             .action_prefixes = {"tally:"},
             .events = {"reaction_added"},
             .key_prefixes = {"tally/"},
@@ -62,12 +62,9 @@ class Tally final : public slack::Feature {
     if (probe_.calls_wanted == 0) return {};
     if (!context.owns("tally")) return context.now().steady + 500ms;
     const slack::CallTarget target{"T1", slack::kAddPin, {}, "xoxp-user"};
-    if (context.call(target, slack::pin_arguments("C9", "1.1"))) --probe_.calls_wanted;
+    const auto completed = [this](const slack::ApiOutcome&) { ++probe_.calls_completed; };
+    if (context.call(target, slack::pin_arguments("C9", "1.1"), completed)) --probe_.calls_wanted;
     return context.next_call_at(target);
-  }
-
-  void completed(slack::FeatureContext&, slack::CallId, const slack::ApiOutcome&) override {
-    ++probe_.calls_completed;
   }
 
   slack::Backlog backlog() const override {

@@ -1,0 +1,70 @@
+#include "node/replica/feature_calls.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "crdt/base/deadline.h"
+
+namespace node {
+namespace {
+
+// Per method and installation, so that anonymous requests cannot crowd out other calls.
+constexpr std::ptrdiff_t kWaitingCallsMax = 32;
+constexpr std::chrono::seconds kCallWaitMax{10};  // A person is waiting for the result.
+
+}  // namespace
+
+bool FeatureCalls::call(const slack::CallTarget& target, std::string arguments,
+                        slack::OnCallResult on_result) {
+  const slack::Account bot{target.installation};
+  const std::string installed = target.uses_bot() ? tokens_.access_token(bot) : "";
+  return calls_.call(
+      core_.now.steady, target, installed, std::move(arguments),
+      [this, bot, installed, on_result = std::move(on_result)](const slack::ApiOutcome& outcome) {
+        tokens_.erase_if_revoked(bot, installed, outcome);
+        if (on_result) on_result(outcome);
+      });
+}
+
+void FeatureCalls::call_soon(const slack::CallTarget& target, std::string arguments,
+                             slack::OnCallResult on_result) {
+  const auto same_limit = [&](const Waiting& other) {
+    return other.target.method == target.method && other.target.installation == target.installation;
+  };
+  const bool full = std::ranges::count_if(waiting_, same_limit) >= kWaitingCallsMax;
+  waiting_.push_back({target, std::move(arguments), std::move(on_result),
+                      full ? crdt::Instant::min() : core_.now.steady + kCallWaitMax});
+}
+
+std::optional<crdt::Instant> FeatureCalls::flush() {
+  std::optional<crdt::Instant> deadline;
+  // Callbacks may append to the list.
+  for (auto next = waiting_.begin(); next != waiting_.end();) {
+    const crdt::Instant at = next_at(next->target);
+    if (at > core_.now.steady && at <= next->until) {
+      keep_earliest(deadline, at);
+      ++next;
+      continue;
+    }
+    if (at > next->until || !call(next->target, std::move(next->arguments), next->on_result)) {
+      next->on_result({slack::ApiVerdict::kUnsent, "not sent"});
+    }
+    next = waiting_.erase(next);
+  }
+  return deadline;
+}
+
+void FeatureCalls::convert_picture(const std::string& installation, slack::PictureJob job,
+                                   slack::OnPicture on_result) {
+  const ApiCallId id = calls_.draw_id();
+  const bool needs_token = job.origin == slack::PictureOrigin::kSlackFile;
+  core_.effects.pictures.push_back(
+      {id, std::move(job), needs_token ? tokens_.access_token({installation}) : ""});
+  pictures_.emplace(id, std::move(on_result));
+}
+
+void FeatureCalls::complete(const PictureAnswer& answer) {
+  if (const auto entry = pictures_.extract(answer.call)) entry.mapped()(answer.outcome);
+}
+
+}  // namespace node

@@ -1,0 +1,50 @@
+// One feature's outbound work: selects the bot token for each call, queues the calls that may wait
+// for the rate limiter, and routes converted pictures back.
+#pragma once
+
+#include <list>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "node/replica/slack_calls.h"
+#include "slack/feature/token_store.h"
+
+namespace node {
+
+// See slack::FeatureContext for the contracts.
+class FeatureCalls {
+ public:
+  FeatureCalls(ReplicaCore& core, SlackCalls& calls, slack::FeatureContext& context)
+      : core_(core), calls_(calls), tokens_(context) {}
+
+  [[nodiscard]] crdt::Instant next_at(const slack::CallTarget& target) const {
+    return calls_.next_at(core_.now.steady, target);
+  }
+  bool call(const slack::CallTarget& target, std::string arguments, slack::OnCallResult on_result);
+  void call_soon(const slack::CallTarget& target, std::string arguments,
+                 slack::OnCallResult on_result);
+  void convert_picture(const std::string& installation, slack::PictureJob job,
+                       slack::OnPicture on_result);
+
+  // Ignores answers to other features' calls.
+  void complete(const PictureAnswer& answer);
+  // Sends or fails waiting calls. Returns when to call it again.
+  [[nodiscard]] std::optional<crdt::Instant> flush();
+
+ private:
+  struct Waiting {
+    slack::CallTarget target;
+    std::string arguments;
+    slack::OnCallResult on_result;
+    crdt::Instant until;
+  };
+
+  ReplicaCore& core_;
+  SlackCalls& calls_;
+  slack::TokenStore tokens_;
+  std::list<Waiting> waiting_;
+  std::map<ApiCallId, slack::OnPicture> pictures_;
+};
+
+}  // namespace node

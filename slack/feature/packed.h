@@ -1,0 +1,59 @@
+// Packs the fields of a value into the bytes of one leaf.
+//
+// A string is a varint length and its bytes. Numbers, enums and times (in microseconds) are
+// varints. A struct lists its fields in `static auto fields(auto& self)`. Readers ignore extra
+// bytes and read missing fields as zero, so a later release may append fields to a stored value.
+#pragma once
+
+#include <string>
+#include <tuple>
+#include <type_traits>
+
+#include "crdt/base/byte_io.h"
+#include "crdt/base/instant.h"
+
+namespace slack {
+
+template <class T>
+void pack_into(crdt::ByteWriter& out, const T& value) {
+  if constexpr (std::is_same_v<T, std::string>) {
+    out.short_run(value);
+  } else if constexpr (std::is_same_v<T, crdt::WallTime>) {
+    pack_into(out, value.time_since_epoch().count());
+  } else if constexpr (std::is_class_v<T>) {
+    std::apply([&](const auto&... field) { (pack_into(out, field), ...); }, T::fields(value));
+  } else {
+    out.varint(static_cast<std::uint64_t>(value));
+  }
+}
+
+template <class T>
+void unpack_from(crdt::ByteReader& in, T& value) {
+  if constexpr (std::is_same_v<T, std::string>) {
+    value = in.short_run();
+  } else if constexpr (std::is_same_v<T, crdt::WallTime>) {
+    constexpr std::uint64_t kMicrosMax = std::uint64_t{1} << 61;  // Leaves room for arithmetic.
+    value = crdt::WallTime(std::chrono::microseconds(std::min(in.varint(), kMicrosMax)));
+  } else if constexpr (std::is_class_v<T>) {
+    std::apply([&](auto&... field) { (unpack_from(in, field), ...); }, T::fields(value));
+  } else {
+    value = static_cast<T>(in.varint());
+  }
+}
+
+template <class T>
+[[nodiscard]] crdt::Bytes pack(const T& value) {
+  crdt::ByteWriter out;
+  pack_into(out, value);
+  return out.take();
+}
+
+template <class T>
+[[nodiscard]] T unpack(crdt::BytesView bytes) {
+  crdt::ByteReader in(bytes);
+  T value{};
+  unpack_from(in, value);
+  return value;
+}
+
+}  // namespace slack

@@ -1,0 +1,52 @@
+#include "slack/feature/workspaces.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/feature/token_store.h"
+#include "slack/text/json_reader.h"
+
+namespace slack {
+
+Tenant tenant_of_token(const nlohmann::json& response) {
+  return {string_at(response, "team_id"), string_at(response, "enterprise_id"),
+          true_at(response, "is_enterprise_install")};
+}
+
+// In an organization-wide app, a user's consent and events can still name a single workspace.
+std::string Workspaces::installation_of(const Tenant& tenant) const {
+  const bool organization =
+      !tenant.enterprise.empty() &&
+      (tenant.organization_wide || !TokenStore(context_).access_token({tenant.enterprise}).empty());
+  return organization ? tenant.enterprise : tenant.team;
+}
+
+void Workspaces::check_allowed(const Tenant& tenant,
+                               const std::function<void(crdt::Result<bool>)>& done) {
+  const AppSettings& settings = context_.settings();
+  if (!settings.workspaces.empty()) return done(settings.lists(tenant.team, tenant.enterprise));
+  find_home([this, tenant, done] {
+    if (!home_) return done(crdt::Error("Slack did not identify the configured bot token"));
+    done(!home_->empty() && (*home_ == tenant.team || *home_ == tenant.enterprise));
+  });
+}
+
+void Workspaces::find_default(const std::function<void(const std::string&)>& done) {
+  const auto& listed = context_.settings().workspaces;
+  if (listed.empty()) return find_home([this, done] { done(home_.value_or("")); });
+  done(listed.size() == 1 && !listed.contains("*") ? *listed.begin() : "");
+}
+
+void Workspaces::find_home(const std::function<void()>& done) {
+  if (home_ && !home_->empty()) return done();
+  context_.call_soon({{}, kTestAuth}, "{}", [this, done](const ApiOutcome& outcome) {
+    if (outcome.verdict == ApiVerdict::kDone) {
+      const Tenant tenant = tenant_of_token(outcome.json());
+      home_ = tenant.organization_wide ? tenant.enterprise : tenant.team;
+    } else if (outcome.verdict == ApiVerdict::kNoAccess) {
+      home_ = "";
+    }
+    done();
+  });
+}
+
+}  // namespace slack

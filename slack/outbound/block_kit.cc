@@ -1,0 +1,70 @@
+#include "slack/outbound/block_kit.h"
+
+#include <utility>
+
+#include "slack/outbound/block_limits.h"
+#include "slack/outbound/mrkdwn.h"
+
+namespace slack::kit {
+
+using nlohmann::json;
+
+json text(std::string_view plain) {
+  std::string escaped;
+  append_escaped_cut(escaped, plain, kSectionCharsMax);
+  return {{"type", "plain_text"}, {"text", escaped}, {"emoji", true}};
+}
+
+json section(std::string_view plain, json accessory) {
+  json block = {{"type", "section"}, {"text", text(plain)}};
+  if (!accessory.is_null()) block["accessory"] = std::move(accessory);
+  return block;
+}
+
+json actions(json elements) { return {{"type", "actions"}, {"elements", std::move(elements)}}; }
+
+json button(std::string_view label, std::string_view action_id, std::string_view value) {
+  json element = {{"type", "button"}, {"text", text(label)}, {"action_id", action_id}};
+  if (!value.empty()) element["value"] = value;
+  return element;
+}
+
+json link_button(std::string_view label, std::string_view url) {
+  json element = button(label, "link");
+  element["url"] = url;
+  element["style"] = "primary";
+  return element;
+}
+
+json confirmed(json button, std::string_view question) {
+  button["style"] = "danger";
+  button["confirm"] = {{"title", text("Are you sure?")},
+                       {"text", text(question)},
+                       {"confirm", button.at("text")},
+                       {"deny", text("Cancel")}};
+  return button;
+}
+
+json option(std::string_view label, std::string_view value) {
+  return {{"text", text(label)}, {"value", value}};
+}
+
+json input(std::string_view id, std::string_view label, std::string_view hint, json element) {
+  element["action_id"] = id;
+  json block = {{"type", "input"},
+                {"block_id", id},
+                {"optional", true},
+                {"label", text(label)},
+                {"element", std::move(element)}};
+  if (!hint.empty()) block["hint"] = text(hint);
+  return block;
+}
+
+json modal(std::string_view title, json blocks) {
+  return {{"type", "modal"},
+          {"title", text(title)},
+          {"close", text("Close")},
+          {"blocks", std::move(blocks)}};
+}
+
+}  // namespace slack::kit
