@@ -1,0 +1,48 @@
+#include "slack/app_manifest.h"
+
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "slack/features.h"
+
+namespace slack {
+
+nlohmann::json app_manifest(const AppManifestOptions& options) {
+  using nlohmann::json;
+  const auto url = [&](std::string_view path) { return options.public_url + std::string(path); };
+  json commands = json::array();
+  std::set<std::string_view> events;
+  for (const auto& feature : make_features()) {
+    const Manifest manifest = feature->manifest();
+    events.insert(manifest.events.begin(), manifest.events.end());
+    for (const CommandInfo& command : manifest.commands) {
+      const std::string name(command.name);
+      commands.push_back({{"command", name.empty() ? options.incident_command : name},
+                          {"url", url(kCommandsPath)},
+                          {"description", command.description},
+                          {"usage_hint", command.usage_hint},
+                          {"should_escape", true}});
+    }
+  }
+  json app;
+  app["_metadata"] = {{"major_version", 1}, {"minor_version", 1}};
+  app["display_information"] = {
+      {"name", options.name},
+      {"description", "Incident tasks in every channel, and profiles that follow your status."}};
+  app["features"] = {
+      {"app_home", {{"messages_tab_enabled", true}, {"messages_tab_read_only_enabled", false}}},
+      {"bot_user", {{"display_name", options.name}, {"always_online", true}}},
+      {"slash_commands", commands}};
+  const Scopes scopes = app_scopes();
+  app["oauth_config"] = {{"redirect_urls", json::array({url(kOAuthCallbackPath)})},
+                         {"scopes", {{"bot", scopes.bot}, {"user", scopes.user}}}};
+  app["settings"] = {
+      {"event_subscriptions", {{"request_url", url(kEventsPath)}, {"bot_events", events}}},
+      {"interactivity", {{"is_enabled", true}, {"request_url", url(kInteractionsPath)}}},
+      {"org_deploy_enabled", options.organization},
+      {"socket_mode_enabled", false},
+      {"token_rotation_enabled", options.token_rotation}};
+  return app;
+}
+
+}  // namespace slack

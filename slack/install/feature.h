@@ -1,0 +1,13 @@
+// Installs the app through OAuth, and rotates and revokes its tokens. See docs/slack-setup.md.
+#pragma once
+
+#include <memory>
+
+#include "slack/feature/feature.h"
+
+namespace slack::install {
+
+// `scopes` are those that the other features need.
+[[nodiscard]] std::unique_ptr<Feature> make_feature(Scopes scopes);
+
+}  // namespace slack::install
