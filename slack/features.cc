@@ -2,23 +2,33 @@
 
 #include "slack/incident/board/feature.h"
 #include "slack/incident/feature.h"
+#include "slack/install/feature.h"
+#include "slack/persona/feature.h"
 
 namespace slack {
+namespace {
+
+Scopes scopes_of(const Features& features) {
+  Scopes scopes;
+  for (const auto& feature : features) {
+    const Manifest manifest = feature->manifest();
+    scopes.bot.insert(manifest.bot_scopes.begin(), manifest.bot_scopes.end());
+    scopes.user.insert(manifest.user_scopes.begin(), manifest.user_scopes.end());
+  }
+  return scopes;
+}
+
+}  // namespace
 
 Features make_features() {
   Features features;
   features.push_back(incident::make_feature());
   features.push_back(incident::make_board_feature());
+  features.push_back(persona::make_feature());
+  features.push_back(install::make_feature(scopes_of(features)));  // Must stay last.
   return features;
 }
 
-std::set<std::string_view> bot_scopes() {
-  std::set<std::string_view> scopes;
-  for (const auto& feature : make_features()) {
-    const Manifest manifest = feature->manifest();
-    scopes.insert(manifest.bot_scopes.begin(), manifest.bot_scopes.end());
-  }
-  return scopes;
-}
+Scopes app_scopes() { return scopes_of(make_features()); }
 
 }  // namespace slack

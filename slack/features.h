@@ -10,7 +10,8 @@ namespace slack {
 
 [[nodiscard]] Features make_features();
 
-// Returns the OAuth scopes that the app's bot token needs for all features.
-[[nodiscard]] std::set<std::string_view> bot_scopes();
+// Returns the OAuth scopes that the app needs for all features.
+[[nodiscard]] Scopes app_scopes();
+[[nodiscard]] inline std::set<std::string_view> bot_scopes() { return app_scopes().bot; }
 
 }  // namespace slack

@@ -27,7 +27,7 @@
 #include "slack/incident/board/record.h"
 #include "slack/outbound/block_limits.h"
 #include "slack/outbound/web_api.h"
-#include "slack/persona/mapping.h"
+#include "slack/persona/model/user.h"
 #include "slack/text/form.h"
 #include "slack/text/json_reader.h"
 #include "tests/fuzz/target.h"
@@ -383,7 +383,7 @@ class Content {
     CHECK(repository.open());
     CHECK(repository.scan_documents([](const std::string& key, const crdt::Document& document) {
       CHECK(node::parse_export(std::string_view(node::to_line(key, document))));
-      static_cast<void>(slack::persona::read_mapping(document));
+      static_cast<void>(slack::persona::read_user(document));
     }));
     store.abort();
   }

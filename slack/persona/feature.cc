@@ -1,0 +1,93 @@
+#include "slack/persona/feature.h"
+
+#include "slack/inbound/slash_command.h"
+#include "slack/persona/front/api.h"
+#include "slack/persona/front/self_service.h"
+#include "slack/persona/front/status_events.h"
+#include "slack/persona/front/views.h"
+#include "slack/persona/model/picture_document.h"
+#include "slack/persona/work/worker.h"
+
+namespace slack::persona {
+namespace {
+
+struct PersonaParts {
+  explicit PersonaParts(FeatureContext& given) : context(given) {}
+
+  FeatureContext& context;
+  PersonaStore store{context};
+  Worker worker{context, store};
+  Onboarding onboarding{context, store};
+  PersonaApi api{context, store, onboarding};
+};
+
+class PersonaFeature final : public Feature {
+ public:
+  [[nodiscard]] Manifest manifest() const override {
+    return {.name = "persona",
+            .commands = {{"/persona", "Match your name and picture to your status",
+                          "add | pause | help"}},
+            .action_prefixes = {kActionPrefix},
+            .events = {"user_change"},
+            .routes = PersonaApi::routes(),
+            .key_prefixes = {kUserKeyPrefix, kPictureKeyPrefix, kTokenKeyPrefix},
+            .initial_rows = 0,  // Worker scans the store.
+            .bot_scopes = {"commands", "chat:write", "users:read", "files:read"},
+            .user_scopes = {"users.profile:read", "users.profile:write"},
+            .counters = {{"persona_requests", "Status changes queued."},
+                         {"persona_requests_deferred", "Status changes refused by a full queue."},
+                         {"persona_requests_dropped", "Status changes refused by both queues."},
+                         {"persona_names_set", "Display names written."},
+                         {"persona_photos_set", "Profile photos written."},
+                         {"persona_refusals", "Profile calls that Slack refused for good."},
+                         {"persona_sweep_repairs", "Missed profile changes that the sweep found."}},
+            .prefers_oauth = true};
+  }
+
+  void start(FeatureContext& context) override { parts_.emplace(context); }
+
+  void serve(const RouteRequest& request, const Respond& respond) override {
+    parts_->api.serve(request, respond);
+  }
+
+  [[nodiscard]] std::string document_key(const Request& request) const override {
+    const SlashCommand* command = command_in(request);
+    const auto* event = std::get_if<EventCallback>(&request);
+    const Account account{
+        Workspaces(parts_->context).installation_of(event ? event->tenant() : command->tenant()),
+        event ? changed_user(*event) : command->user_id};
+    const bool valid =
+        is_slack_id(account.installation) && is_slack_id(account.user) && account != account.bot();
+    return valid ? account.key(kUserKeyPrefix) : "";
+  }
+
+  [[nodiscard]] Outcome handle(FeatureContext& context, const Request& request,
+                               const std::string& key) override {
+    const Account account = *Account::from_key(kUserKeyPrefix, key);
+    const auto* event = std::get_if<EventCallback>(&request);
+    if (event == nullptr) return serve_user(context, account, request);
+    return {.overload = record_user_change(context, parts_->store, account, *event)};
+  }
+
+  bool changed(FeatureContext&, std::string_view key, std::uint64_t) override {
+    parts_->worker.changed(key);
+    return true;
+  }
+
+  std::optional<crdt::Instant> tick(FeatureContext& context) override {
+    std::optional<crdt::Instant> deadline = parts_->worker.tick();
+    if (parts_->onboarding.work()) keep_earliest(deadline, context.now().steady + kSlicePause);
+    return deadline;
+  }
+
+  [[nodiscard]] Backlog backlog() const override { return parts_->worker.backlog(); }
+
+ private:
+  std::optional<PersonaParts> parts_;
+};
+
+}  // namespace
+
+std::unique_ptr<Feature> make_feature() { return std::make_unique<PersonaFeature>(); }
+
+}  // namespace slack::persona

@@ -1,0 +1,15 @@
+// Personas: a user's display name and picture follow the status emoji.
+//
+// input/ parses what people supply, model/ stores it and decides what to do, work/ does it in the
+// background, and front/ serves requests. See docs/persona-design.md.
+#pragma once
+
+#include <memory>
+
+#include "slack/feature/feature.h"
+
+namespace slack::persona {
+
+[[nodiscard]] std::unique_ptr<Feature> make_feature();
+
+}  // namespace slack::persona

@@ -1,0 +1,106 @@
+#include "slack/persona/front/admin_check.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "slack/feature/packed.h"
+#include "slack/inbound/slash_command.h"
+#include "slack/text/json_reader.h"
+
+namespace slack::persona {
+namespace {
+
+constexpr std::string_view kTicketPurpose = "onboard";
+constexpr std::chrono::minutes kTicketLifetime{15};
+// Anonymous callers cause these calls, so they get a rate limit of their own.
+constexpr const char* kUnknownInstallation = "?";
+
+struct TicketHolder {
+  Tenant tenant;
+  std::string user;
+
+  static auto fields(auto& self) {
+    return std::tie(self.tenant.team, self.tenant.enterprise, self.tenant.organization_wide,
+                    self.user);
+  }
+};
+
+RouteResponse unauthenticated() {
+  RouteResponse response =
+      error_response(401,
+                     "send \"Authorization: Bearer TOKEN\" with a current token from /persona "
+                     "token, or with your Slack user token; operators use the admin listener");
+  response.headers.emplace_back("WWW-Authenticate", "Bearer realm=\"muster\"");
+  return response;
+}
+
+RouteResponse unverified(const std::string& reason) {
+  return error_response(502, "cannot verify the caller with Slack: " + reason);
+}
+
+// In an organization-wide installation, the pairs of all workspaces are stored together.
+bool administers(const nlohmann::json& user, const std::string& installation) {
+  const nlohmann::json& roles =
+      installation.starts_with('E') ? child(user, "enterprise_user") : user;
+  const std::string home =
+      string_at(roles, installation.starts_with('E') ? "enterprise_id" : "team_id");
+  return home == installation && !true_at(user, "deleted") && !true_at(user, "is_bot") &&
+         (true_at(roles, "is_admin") || true_at(roles, "is_owner"));
+}
+
+}  // namespace
+
+std::string describe_admin_ticket(FeatureContext& context, const SlashCommand& command) {
+  if (!context.settings().oauth()) return "Your Muster operator has not set up OAuth.";
+  const std::string ticket =
+      context.vault().ticket(kTicketPurpose, pack(TicketHolder{command.tenant(), command.user_id}),
+                             command.signed_at + kTicketLifetime);
+  return "If you are a workspace admin, this command works for the next " +
+         std::to_string(kTicketLifetime.count()) + " minutes:\n```curl -H 'Authorization: Bearer " +
+         ticket + "' --data-binary @users.json " + context.settings().public_url + "/onboard```";
+}
+
+void AdminCheck::authenticate(std::string_view token, const Respond& refuse,
+                              const OnAdmin& accept) {
+  if (const auto ticket = context_.vault().redeem(kTicketPurpose, token, context_.slack_time())) {
+    const auto holder = unpack<TicketHolder>(*ticket);
+    return check_workspace(holder.tenant, holder.user, refuse, accept);
+  }
+  const bool printable = std::ranges::all_of(token, [](char c) { return c > ' ' && c <= '~'; });
+  if (!token.starts_with("xox") || !printable) return refuse(unauthenticated());
+  const auto identified = [=, this](const ApiOutcome& outcome) {
+    if (outcome.transient()) return refuse(unverified(outcome.error));
+    if (outcome.verdict != ApiVerdict::kDone) return refuse(unauthenticated());
+    const nlohmann::json identity = outcome.json();
+    check_workspace(tenant_of_token(identity), string_at(identity, "user_id"), refuse, accept);
+  };
+  context_.call_soon({kUnknownInstallation, kTestAuth, {}, std::string(token)}, "{}", identified);
+}
+
+void AdminCheck::check_workspace(const Tenant& tenant, const std::string& user,
+                                 const Respond& refuse, const OnAdmin& accept) {
+  workspaces_.check_allowed(tenant, [=, this](const crdt::Result<bool>& allowed) {
+    if (!allowed) return refuse(unverified(allowed.error().message));
+    const std::string installation = workspaces_.installation_of(tenant);
+    if (*allowed && is_slack_id(installation))
+      return check_role(installation, user, refuse, accept);
+    refuse(error_response(403, "your workspace may not use this Muster cluster"));
+  });
+}
+
+void AdminCheck::check_role(const std::string& installation, const std::string& user,
+                            const Respond& refuse, const OnAdmin& accept) {
+  const auto described = [=, this](const ApiOutcome& outcome) {
+    if (outcome.verdict != ApiVerdict::kDone && outcome.error != "user_not_found")
+      return refuse(unverified(outcome.error));
+    if (!administers(child(outcome.json(), "user"), installation)) {
+      return refuse(error_response(
+          403, "only an admin or owner of " + installation + " may onboard its users"));
+    }
+    context_.log({}, "admin " + user + " of " + installation + " called /onboard");
+    accept(installation);
+  };
+  context_.call_soon({installation, kUserInfo}, json_text({{"user", user}}), described);
+}
+
+}  // namespace slack::persona

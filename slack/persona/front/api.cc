@@ -1,0 +1,184 @@
+#include "slack/persona/front/api.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/feature/token_store.h"
+#include "slack/persona/input/emoji.h"
+#include "slack/persona/model/picture_document.h"
+#include "slack/text/ascii.h"
+
+namespace slack::persona {
+namespace {
+
+constexpr std::string_view kOnboardRoute = "/onboard";
+constexpr std::string_view kListRoute = "/personas";
+constexpr std::string_view kExportRoute = "/personas/export";
+constexpr std::string_view kPictureRoute = "/personas/picture";
+constexpr std::string_view kRemoveRoute = "/personas/remove";
+
+constexpr std::size_t kOnboardBytesMax = 1 << 20;
+constexpr std::size_t kCursorBytesMax = 2 * kSlackIdCharsMax + 1;
+
+bool is_set(const Form& query, std::string_view flag) {
+  const std::string value = to_lower(query.at(flag));
+  return query.has(flag) && value != "0" && value != "false";
+}
+
+RouteResponse not_stored() {
+  return error_response(503, "the change could not be stored; try another peer");
+}
+
+}  // namespace
+
+std::vector<Route> PersonaApi::routes() {
+  return {
+      {"POST", kOnboardRoute, Access::kPublic},
+      {"POST", kOnboardRoute, Access::kOperator, "adds the pairs in users.json; ?team&dry_run"},
+      {"GET", kListRoute, Access::kReader, "users and their pairs; ?team&user&after"},
+      {"GET", kExportRoute, Access::kOperator, "the pairs as users.json; ?team&after&stored"},
+      {"GET", kPictureRoute, Access::kReader, "a stored picture; ?hash"},
+      {"POST", kPictureRoute, Access::kOperator, "sets a pair's picture; ?team&user&emoji"},
+      {"POST", kRemoveRoute, Access::kOperator, "removes a pair or a user; ?team&user&emoji"},
+  };
+}
+
+crdt::Result<PersonaApi::Call> PersonaApi::read_call(const RouteRequest& request) {
+  Call call;
+  std::string error;
+  std::size_t known = 0;
+  const auto read = [&](const std::string& name, std::string& into, const auto& parse) {
+    if (!request.query.has(name)) return;
+    ++known;
+    const crdt::Result<std::string> value = parse(request.query.at(name));
+    if (value) into = *value;
+    if (!value) error = "parameter " + name + ": " + value.error().message;
+  };
+  read("team", call.team, [](auto text) { return parse_id(text, "TE"); });
+  read("user", call.user, [](auto text) { return parse_id(text, "UW"); });
+  read("emoji", call.emoji, parse_pair_key);
+  if (!error.empty()) return crdt::Error(error);
+  // A misspelled "emoji" or "dry_run" would change more than the caller intended.
+  if (request.route.path == kOnboardRoute && request.query.has("dry_run")) ++known;
+  if (request.route.method == "POST" && known < request.query.size()) {
+    return crdt::Error("unknown parameter; this route takes " +
+                       std::string(request.route.path == kOnboardRoute ? "team and dry_run"
+                                                                       : "team, user and emoji"));
+  }
+  call.after = request.query.at("after").substr(0, kCursorBytesMax);
+  call.dry_run = is_set(request.query, "dry_run");
+  call.stored = is_set(request.query, "stored");
+  call.from_operator = request.route.access != Access::kPublic;
+  call.body = request.body;
+  return call;
+}
+
+void PersonaApi::serve(const RouteRequest& request, const Respond& respond) {
+  const std::string_view path = request.route.path;
+  if (path == kOnboardRoute && request.body.size() > kOnboardBytesMax) {
+    return respond(error_response(413, "the file exceeds 1 MiB; split it, or use muster onboard"));
+  }
+  auto call = read_call(request);
+  if (!call) return respond(error_response(400, call.error().message));
+  call->respond = respond;
+  if (!call->from_operator) return onboard_as_admin(request.bearer_token, *call);
+  if (path == kOnboardRoute) return onboard(*call);
+  if (path == kListRoute) return respond(list_users(context_, *call));
+  if (path == kPictureRoute && request.route.method == "GET") {
+    const auto picture = store_.picture(to_lower(request.query.at("hash")));
+    if (!picture) return respond(error_response(404, "no stored picture has this hash"));
+    return respond({200, picture_media_type(picture->bytes), picture->bytes});
+  }
+  const std::string given = call->team;
+  with_team(given, respond, [this, path, call = *std::move(call)](const std::string& team) mutable {
+    call.team = team;
+    if (path == kPictureRoute) return upload_picture(call);
+    call.respond(path == kRemoveRoute ? remove(call) : export_users(context_, call, call.stored));
+  });
+}
+
+void PersonaApi::with_team(const std::string& team, const Respond& respond,
+                           const std::function<void(const std::string&)>& proceed) {
+  if (!team.empty()) return proceed(team);
+  workspaces_.find_default([=](const std::string& found) {
+    if (!found.empty()) return proceed(found);
+    respond(error_response(400, "name the workspace with --team or ?team="));
+  });
+}
+
+void PersonaApi::onboard_as_admin(std::string_view token, const Call& call) {
+  admins_.authenticate(token, call.respond, [this, call = call](const std::string& own) mutable {
+    if (!call.team.empty() && call.team != own) {
+      return call.respond(error_response(403, "you may onboard only the users of " + own));
+    }
+    call.team = own;
+    onboard(call);
+  });
+}
+
+void PersonaApi::onboard(const Call& call) {
+  auto file = parse_users_file(call.body, call.from_operator ? Sources::kOperator : Sources::kWeb);
+  if (!file) return call.respond(error_response(400, file.error().message));
+  const std::string team = call.team.empty() ? file->team : call.team;
+  if (!file->team.empty() && file->team != team) {
+    return call.respond(error_response(call.from_operator ? 400 : 403,
+                                       "the file is for " + file->team + ", not for " + team));
+  }
+  const auto origin = call.from_operator ? PictureOrigin::kOperator : PictureOrigin::kUser;
+  OnboardRequest request{*std::move(file), origin, call.dry_run, call.respond};
+  with_team(team, call.respond,
+            [this, request = std::move(request)](const std::string& found) mutable {
+              request.file.team = found;
+              onboarding_.submit(std::move(request));
+            });
+}
+
+void PersonaApi::upload_picture(const Call& call) {
+  if (call.user.empty() || call.emoji.empty()) {
+    return call.respond(error_response(400, "the parameters user and emoji are required"));
+  }
+  const auto converted = [this, account = Account{call.team, call.user}, emoji = call.emoji,
+                          respond = call.respond](const PictureOutcome& outcome) {
+    if (outcome.error.empty()) return respond(store_upload(account, emoji, outcome.picture));
+    respond(error_response(outcome.temporary ? 503 : 422, outcome.error));
+  };
+  context_.convert_picture(call.team, {PictureOrigin::kUpload, call.body}, converted);
+}
+
+RouteResponse PersonaApi::store_upload(const Account& account, const std::string& emoji,
+                                       const Picture& picture) {
+  auto current = store_.user(account);
+  if (!current) return not_stored();
+  if (current->mode == Mode::kDisconnecting)
+    return error_response(409, "the user is disconnecting; try again later");
+  const Pair& old = current->pairs[emoji];
+  if (current->pairs.size() > kPairsMax) {
+    return error_response(400, "a user can have at most " + std::to_string(kPairsMax) + " pairs");
+  }
+  const std::string hash = picture_hash(picture.bytes);
+  const auto assign = [&](User& user, const std::string&) {
+    user.enroll();
+    user.pairs[emoji] = {old.name, {hash}};
+  };
+  const bool unchanged = old.picture.hash == hash && !old.incoming && store_.picture(hash);
+  if (!unchanged && !store_.add_picture(account, picture, assign)) return not_stored();
+  return json_response({{"picture", std::string(kStoredScheme) + hash}});
+}
+
+RouteResponse PersonaApi::remove(const Call& call) {
+  if (call.user.empty()) return error_response(400, "the parameter user is required");
+  const Account account{call.team, call.user};
+  const bool connected = !TokenStore(context_).access_token(account).empty();
+  bool found = false;
+  const bool stored = store_.update(account, [&](User& user) {
+    found = call.emoji.empty() ? connected || user.mode != Mode::kAbsent
+                               : user.pairs.erase(call.emoji) > 0;
+    if (found && call.emoji.empty()) user.disconnect();
+  });
+  if (!stored) return not_stored();
+  if (found) return json_response({{"team", call.team}, {"user", call.user}});
+  return error_response(
+      404, "user " + call.user + " of " + call.team +
+               (call.emoji.empty() ? " is not onboarded" : " has no pair for " + call.emoji));
+}
+
+}  // namespace slack::persona

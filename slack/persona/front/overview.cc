@@ -1,0 +1,24 @@
+#include "slack/persona/front/overview.h"
+
+#include "slack/feature/token_store.h"
+
+namespace slack::persona {
+
+Overview::Overview(FeatureContext& context, const Account& account, const User& shown)
+    : user(shown), consent_link(consent_url(context.settings(), account.installation)) {
+  const auto tokens = TokenStore(context).read(account);
+  if (!tokens)
+    problems.push_back({.text = "Muster cannot use your token: " + tokens.error().message + '.'});
+  connected = tokens && tokens->token;
+  if (connected)
+    problems =
+        profile_problems(user, plan_profile(user, tokens->token->granted, context.slack_time()));
+}
+
+std::string_view Overview::state() const {
+  if (user.mode == Mode::kDisconnecting) return "disconnecting";
+  if (!connected) return "pending";
+  return user.mode == Mode::kPaused ? "paused" : "active";
+}
+
+}  // namespace slack::persona

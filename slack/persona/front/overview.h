@@ -1,0 +1,24 @@
+// A user's state as it is shown to that user and to operators.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "slack/feature/context.h"
+#include "slack/persona/model/problems.h"
+
+namespace slack::persona {
+
+struct Overview {
+  Overview(FeatureContext& context, const Account& account, const User& shown);
+
+  // Returns "pending", "active", "paused" or "disconnecting".
+  [[nodiscard]] std::string_view state() const;
+
+  const User& user;
+  bool connected = false;
+  std::string consent_link;  // Empty if OAuth is not set up.
+  std::vector<Problem> problems;
+};
+
+}  // namespace slack::persona

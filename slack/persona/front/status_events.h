@@ -1,0 +1,16 @@
+// Records user_change events, and admits status changes to the request queue.
+#pragma once
+
+#include "slack/feature/outcome.h"
+#include "slack/persona/model/store.h"
+
+namespace slack::persona {
+
+// Returns the id of the user that a user_change event describes.
+[[nodiscard]] std::string changed_user(const EventCallback& callback);
+
+// Writes nothing for a user who is not onboarded and connected, or for a known event.
+[[nodiscard]] Overload record_user_change(FeatureContext& context, PersonaStore& store,
+                                          const Account& account, const EventCallback& callback);
+
+}  // namespace slack::persona

@@ -1,0 +1,155 @@
+#include "slack/persona/model/user.h"
+
+#include <algorithm>
+
+#include "crdt/document/path.h"
+#include "slack/feature/field_write.h"
+#include "slack/feature/packed.h"
+#include "slack/persona/input/emoji.h"
+
+namespace slack::persona {
+namespace {
+
+// Calls `visit(prefix, map)` for each map whose entries are stored as "<prefix>/<key>".
+void visit_maps(auto& user, const auto& visit) {
+  visit("base", user.history.baselines);
+  visit("seen", user.history.sightings);
+  visit("write", user.history.writes);
+  visit("copy", user.history.copies);
+  visit("uncopied", user.history.failed_copies);
+  visit("refused", user.refusals);
+  visit("told", user.told);
+  visit("claim", user.claims);
+}
+
+std::map<std::string, crdt::Bytes> leaves_of(const User& user) {
+  std::map<std::string, crdt::Bytes> leaves;
+  if (user.mode != Mode::kAbsent) leaves["mode"] = pack(user.mode);
+  if (user.request.queue != Queue::kNone) leaves["request"] = pack(user.request);
+  for (const auto& [emoji, pair] : user.pairs) {
+    const std::string path = crdt::child_path("pair", emoji);
+    if (!pair.name.empty()) leaves[path + "/name"] = pair.name;
+    if (!pair.picture.hash.empty()) leaves[path + "/picture"] = pack(pair.picture);
+    if (pair.incoming) leaves[path + "/import"] = pack(*pair.incoming);
+  }
+  visit_maps(user, [&](std::string_view prefix, const auto& map) {
+    for (const auto& [key, value] : map) leaves[crdt::child_path(prefix, key)] = pack(value);
+  });
+  return leaves;
+}
+
+void read_pairs(const crdt::Document& document, User& user) {
+  crdt::for_each_below(document, "pair", [&](const auto& path, auto, std::string_view rest) {
+    Pair& pair = user.pairs[crdt::unescape_part(rest.substr(0, rest.find('/')))];
+    const crdt::Bytes& value = document.winner(path)->value;
+    if (rest.ends_with("/name")) pair.name = value;
+    if (rest.ends_with("/picture")) pair.picture = unpack<PictureRef>(value);
+    if (rest.ends_with("/import")) pair.incoming = unpack<PictureImport>(value);
+  });
+}
+
+// A value that lost to a concurrent one can reappear after its picture was released.
+void hide_released_pictures(User& user) {
+  const auto released = [&](const std::string& hash) {
+    return !hash.empty() && std::ranges::none_of(user.claims, [&](const auto& claim) {
+      return claim.second == hash;
+    });
+  };
+  for (auto& [emoji, pair] : user.pairs) {
+    if (released(pair.picture.hash)) pair.picture = {};
+  }
+  std::erase_if(user.pairs, [](const auto& entry) { return entry.second.empty(); });
+  std::erase_if(user.history.copies, [&](const auto& copy) { return released(copy.second.hash); });
+}
+
+}  // namespace
+
+Halves User::persona_for(const std::string& emoji) const {
+  if (mode != Mode::kActive) return {};
+  for (const std::string& key : {emoji, without_skin_tone(emoji), std::string(kDefaultPair)}) {
+    const auto found = pairs.find(key);
+    if (found != pairs.end()) return {found->second.name, found->second.picture.hash};
+  }
+  return {};
+}
+
+bool User::uses_picture(const std::string& hash) const {
+  const auto in_pair = [&](const auto& entry) {
+    const Pair& pair = entry.second;
+    return pair.picture.hash == hash || (pair.incoming && pair.incoming->url.ends_with(hash));
+  };
+  const auto in_copy = [&](const auto& entry) { return entry.second.hash == hash; };
+  return std::ranges::any_of(pairs, in_pair) || std::ranges::any_of(history.copies, in_copy);
+}
+
+UserEntry User::exported(bool prefer_stored) const {
+  UserEntry entry;
+  for (const auto& [emoji, pair] : pairs) {
+    std::string picture = pair.picture.url;
+    if (!pair.picture.hash.empty() && (prefer_stored || picture.empty())) {
+      picture = std::string(kStoredScheme) + pair.picture.hash;
+    }
+    const bool has_source = pair.incoming && !is_in_slack(pair.incoming->origin);
+    if (has_source && (picture.empty() || pair.incoming->error.empty()))
+      picture = pair.incoming->url;
+    if (!pair.name.empty() || !picture.empty()) entry[emoji] = {pair.name, picture};
+  }
+  return entry;
+}
+
+void User::enroll() {
+  if (mode != Mode::kPaused) mode = Mode::kActive;
+}
+
+void User::disconnect() {
+  mode = Mode::kDisconnecting;
+  pairs.clear();
+  refusals.clear();
+}
+
+void set_picture_source(Pair& pair, PictureImport source) {
+  const bool current =
+      !source.url.empty() && (source.url == pair.picture.url ||
+                              source.url == std::string(kStoredScheme) + pair.picture.hash);
+  if (current) {
+    pair.incoming.reset();
+  } else if (!pair.incoming || pair.incoming->url != source.url || !pair.incoming->error.empty()) {
+    pair.incoming = std::move(source);
+  }
+}
+
+User read_user(const crdt::Document& document) {
+  User user;
+  if (const auto* leaf = document.winner("mode")) user.mode = unpack<Mode>(leaf->value);
+  if (const auto* leaf = document.winner("request"))
+    user.request = unpack<QueuedRequest>(leaf->value);
+  read_pairs(document, user);
+  visit_maps(user, [&]<class Value>(std::string_view prefix, std::map<std::string, Value>& map) {
+    crdt::for_each_below(document, prefix, [&](const auto& path, auto, std::string_view key) {
+      map[crdt::unescape_part(key)] = unpack<Value>(document.winner(path)->value);
+    });
+  });
+  hide_released_pictures(user);
+  // A pair was added while another peer finished a disconnection.
+  if (user.mode == Mode::kAbsent && !user.pairs.empty()) user.mode = Mode::kActive;
+  return user;
+}
+
+std::chrono::seconds pairs_updated_at(const crdt::Document& document) {
+  crdt::Rank newest;
+  crdt::for_each_below(document, "pair", [&](const auto& path, auto, auto) {
+    newest = std::max(newest, document.winner(path)->rank);
+  });
+  return second_of(newest);
+}
+
+void write_changes(const User& before, const User& after, crdt::Edit& edit) {
+  auto old_leaves = leaves_of(before);
+  for (auto& [path, value] : leaves_of(after)) {
+    const auto old = old_leaves.extract(path);
+    if (!old || old.mapped() != value) edit.write(path, std::move(value));
+  }
+  for (const auto& [path, value] : old_leaves) edit.remove(path);
+}
+
+}  // namespace slack::persona

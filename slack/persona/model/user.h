@@ -1,0 +1,110 @@
+// Everything that is stored about one user's personas, and its mapping to a document.
+//
+// Callers change a User and store the difference. Each map entry and each half of a pair is its own
+// leaf, so concurrent changes to different ones merge. docs/persona-design.md lists the paths.
+#pragma once
+
+#include <array>
+#include <map>
+#include <optional>
+#include <string>
+#include <tuple>
+
+#include "crdt/document/edit.h"
+#include "slack/feature/picture.h"
+#include "slack/persona/input/users_file.h"
+#include "slack/persona/model/history.h"
+
+namespace slack::persona {
+
+inline constexpr std::string_view kUserKeyPrefix = "persona/";
+
+// The values of these enums are stored.
+enum class Mode { kAbsent = 0, kActive = 1, kPaused = 2, kDisconnecting = 3 };
+enum class Queue { kNone = 0, kRequest = 1, kDeadLetter = 2 };
+
+struct PictureRef {
+  std::string hash;
+  std::string url{};  // Where it came from, if that was a URL given by a user or an operator.
+
+  static auto fields(auto& self) { return std::tie(self.hash, self.url); }
+};
+
+// A picture that will replace a pair's current one once it has been fetched.
+struct PictureImport {
+  PictureOrigin origin = PictureOrigin::kUser;
+  std::string url;      // Empty, with kAvatar, for the user's current photo.
+  std::string request;  // Imports of one URL by one request share a download.
+  std::string error{};  // Why it failed for good.
+
+  static auto fields(auto& self) {
+    return std::tie(self.origin, self.url, self.request, self.error);
+  }
+  bool operator==(const PictureImport&) const = default;
+};
+
+struct Pair {
+  std::string name{};
+  PictureRef picture{};
+  std::optional<PictureImport> incoming{};
+
+  [[nodiscard]] bool empty() const { return name.empty() && picture.hash.empty() && !incoming; }
+};
+
+// The user's status change that is waiting to be applied.
+struct QueuedRequest {
+  Queue queue = Queue::kNone;
+  crdt::WallTime since{};
+  crdt::RequestId trace{};
+
+  static auto fields(auto& self) {
+    return std::tie(self.queue, self.since, self.trace.high, self.trace.low);
+  }
+};
+
+// A call that Slack refused. It is not repeated until one of the first three fields differs.
+struct Refusal {
+  std::string content;
+  crdt::WallTime emoji_since;
+  crdt::WallTime granted;
+  std::string error;
+
+  static auto fields(auto& self) {
+    return std::tie(self.content, self.emoji_since, self.granted, self.error);
+  }
+};
+
+// Keys of User::refusals and User::told.
+inline const std::array<std::string, 2> kHalfTopics = {"name", "photo"};
+inline const std::string kReadTopic = "read";
+
+struct User {
+  Mode mode = Mode::kAbsent;
+  std::map<std::string, Pair> pairs;  // By emoji, or kDefaultPair.
+  QueuedRequest request;
+  ProfileHistory history;
+  std::map<std::string, Refusal> refusals;
+  std::map<std::string, std::string> told;    // By topic: the cause of the last direct message.
+  std::map<std::string, std::string> claims;  // By claim id: a picture's hash.
+
+  // Returns what the pairs prescribe for a status emoji. An empty half stands for the user's own.
+  [[nodiscard]] Halves persona_for(const std::string& emoji) const;
+  [[nodiscard]] bool uses_picture(const std::string& hash) const;
+  // Returns the pairs as they appear in users.json.
+  [[nodiscard]] UserEntry exported(bool prefer_stored) const;
+
+  // Onboards the user if necessary, and cancels a disconnection.
+  void enroll();
+  void disconnect();
+};
+
+// Has the pair's picture fetched from `source`, unless it already came from there.
+void set_picture_source(Pair& pair, PictureImport source);
+
+[[nodiscard]] User read_user(const crdt::Document& document);
+// Returns when the newest pair was written, in seconds since the epoch.
+[[nodiscard]] std::chrono::seconds pairs_updated_at(const crdt::Document& document);
+// Writes the leaves in which the two differ.
+void write_changes(const User& before, const User& after, crdt::Edit& edit);
+
+}  // namespace slack::persona

@@ -1,0 +1,41 @@
+// The background work for personas. Every peer indexes all users. The owner of a workspace also
+// examines them, which gives each part of the work its turn.
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "slack/feature/key_scan.h"
+#include "slack/persona/work/cleaner.h"
+#include "slack/persona/work/importer.h"
+#include "slack/persona/work/notifier.h"
+#include "slack/persona/work/photo_saver.h"
+
+namespace slack::persona {
+
+class Worker {
+ public:
+  Worker(FeatureContext& context, PersonaStore& store) : bench_{context, store} {}
+
+  // `key` names a user, a token or a picture.
+  void changed(std::string_view key);
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] Backlog backlog() const;
+
+ private:
+  void examine(const Account& account);
+  void finish_request(const Turn& turn);
+  void refill_queues();
+  void report_sizes();
+
+  Workbench bench_;
+  Applier applier_{bench_};
+  PhotoSaver photo_saver_{bench_};
+  Importer importer_{bench_};
+  Notifier notifier_{bench_};
+  Cleaner cleaner_{bench_, applier_};
+  KeyScan scan_{kUserKeyPrefix};
+  std::optional<Directory::Totals> reported_;
+};
+
+}  // namespace slack::persona

@@ -1,0 +1,79 @@
+// How concurrent changes to a user's document and to a picture's document merge.
+#include <gtest/gtest.h>
+
+#include "slack/persona/model/picture_document.h"
+#include "slack/persona/model/user.h"
+
+namespace slack::persona {
+namespace {
+
+struct DocumentCopy {
+  crdt::ReplicaId id;
+  crdt::Document document{};
+
+  void edit(const auto& write) {
+    crdt::Edit started(document, id, {}, {static_cast<std::int64_t>(id.value)});
+    write(started);
+    document.apply(started.finish());
+  }
+
+  void change(const auto& modify) {
+    User user = read_user(document);
+    modify(user);
+    edit([&](crdt::Edit& started) { write_changes(read_user(document), user, started); });
+  }
+
+  void sync(DocumentCopy& other) {
+    document.merge(other.document.fragment(document.context()));
+    other.document.merge(document.fragment(other.document.context()));
+    EXPECT_EQ(document, other.document);
+  }
+};
+
+struct PersonaDocuments : testing::Test {
+  DocumentCopy a{{1}};
+  DocumentCopy b{{2}};
+  const Picture picture{std::string(200'000, 'p') + "end", "fingerprint"};
+};
+
+TEST_F(PersonaDocuments, HalvesMergeAndTheLaterWriteOfOneHalfWins) {
+  a.change([](User& user) {
+    user = {.pairs = {{":fire:", {"Busy", {"hash"}}}}, .claims = {{"c", "hash"}}};
+  });
+  b.change([](User& user) { user.pairs = {{":fire:", {"On fire"}}, {":zzz:", {"Asleep"}}}; });
+  a.sync(b);
+  EXPECT_EQ(read_user(a.document).persona_for(":fire:"), (Halves{"On fire", "hash"}));
+  EXPECT_EQ(read_user(a.document).persona_for(":zzz:"), (Halves{"Asleep", ""}));
+}
+
+TEST_F(PersonaDocuments, AChangeKeepsWhatALaterReleaseStored) {
+  a.edit([](crdt::Edit& edit) { edit.write("pair/:fire:/title", "Firefighter"); });
+  a.change([](User& user) { user.pairs[":fire:"].name = "Busy"; });
+  EXPECT_NE(a.document.winner("pair/:fire:/title"), nullptr);
+}
+
+TEST_F(PersonaDocuments, ANewClaimSurvivesAConcurrentDeletion) {
+  a.edit([&](crdt::Edit& edit) { add_claim(edit, "first", picture); });
+  a.sync(b);
+  a.edit([](crdt::Edit& edit) { remove_claim(edit, "first"); });
+  EXPECT_EQ(a.document.leaf_count(), 0U);
+  b.edit([&](crdt::Edit& edit) { add_claim(edit, "second", picture); });
+  a.sync(b);
+  a.edit(delete_if_unclaimed);
+  EXPECT_EQ(read_picture(a.document), picture);
+}
+
+TEST_F(PersonaDocuments, APictureGoesAfterItsLastTwoClaimsEndConcurrently) {
+  for (const char* claim : {"first", "second"})
+    a.edit([&](crdt::Edit& edit) { add_claim(edit, claim, picture); });
+  a.sync(b);
+  a.edit([](crdt::Edit& edit) { remove_claim(edit, "first"); });
+  b.edit([](crdt::Edit& edit) { remove_claim(edit, "second"); });
+  a.sync(b);
+  EXPECT_TRUE(read_picture(a.document));
+  a.edit(delete_if_unclaimed);
+  EXPECT_EQ(a.document.leaf_count(), 0U);
+}
+
+}  // namespace
+}  // namespace slack::persona
