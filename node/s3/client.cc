@@ -1,0 +1,60 @@
+#include "node/s3/client.h"
+
+#include <utility>
+
+namespace node {
+
+crdt::Result<std::unique_ptr<S3Client>> S3Client::open(boost::asio::io_context& io,
+                                                       const S3Config& config) {
+  const bool tls =
+      config.endpoint.starts_with("https:") || config.role.sts_endpoint.starts_with("https:");
+  const auto trust = tls ? TlsTrust::load(config.ca_file) : TlsTrust();
+  if (!trust) return trust.error();
+  return std::unique_ptr<S3Client>(new S3Client(io, config, *trust));
+}
+
+S3Client::S3Client(boost::asio::io_context& io, const S3Config& config, const TlsTrust& trust)
+    : config_(config), web_(io, {trust, config.proxy}), credentials_(config_, web_) {}
+
+void S3Client::put(const S3Object& object, std::string content_type, std::string body,
+                   OnResult on_result) {
+  WebRequest request;
+  request.method = "PUT";
+  request.headers.emplace_back("Content-Type", std::move(content_type));
+  request.body = std::move(body);
+  send(object, std::move(request), [on_result = std::move(on_result)](S3Result<HttpAnswer> result) {
+    // A web console or a catch-all virtual host also answers 200, but stores nothing.
+    if (result && (result->header("etag").empty() || !result->body.empty())) {
+      return on_result(S3Failure{"the server did not confirm the upload; check s3.endpoint"});
+    }
+    on_result(std::move(result));
+  });
+}
+
+void S3Client::get(const S3Object& object, std::size_t bytes_max, OnResult on_result) {
+  WebRequest request;
+  request.response_bytes_max = bytes_max;
+  send(object, std::move(request), std::move(on_result));
+}
+
+void S3Client::send(const S3Object& object, WebRequest request, OnResult on_result) {
+  request.url = object_url(config_, object);
+  request.timeout = kTimeout;
+  request.repeatable = true;
+  credentials_.get([this, request = std::move(request),
+                    on_result = std::move(on_result)](const S3Result<AwsKeys>& keys) mutable {
+    if (!keys) return on_result(keys.error());
+    add_aws_signing(request, "s3", config_.region, *keys);
+    web_.send(std::move(request),
+              [this, on_result](WebResult result) { on_result(finish(std::move(result))); });
+  });
+}
+
+S3Result<HttpAnswer> S3Client::finish(WebResult result) {
+  auto answer = check_aws_response("S3", std::move(result));
+  if (answer || !answer.error().stale_keys || config_.role.arn.empty()) return answer;
+  credentials_.end_session();
+  return S3Failure{answer.error().message, true, true};
+}
+
+}  // namespace node

@@ -1,0 +1,46 @@
+// An asynchronous client for S3-compatible object stores.
+//
+// Each callback runs exactly once, never from within the call that takes it. Callers limit their
+// own concurrency and decide on retries. WebClient's threading rules apply.
+#pragma once
+
+#include <boost/asio/io_context.hpp>
+#include <chrono>
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "node/net/web_client.h"
+#include "node/s3/credentials.h"
+#include "node/s3/protocol.h"
+
+namespace node {
+
+class S3Client {
+ public:
+  static constexpr std::chrono::seconds kTimeout{60};  // Enough for 20 MB at 3 Mbit/s.
+
+  using OnResult = std::function<void(S3Result<HttpAnswer> result)>;
+
+  // Makes no request.
+  [[nodiscard]] static crdt::Result<std::unique_ptr<S3Client>> open(boost::asio::io_context& io,
+                                                                    const S3Config& config);
+
+  // Succeeds only if the store confirms the object with status 200 and an ETag.
+  void put(const S3Object& object, std::string content_type, std::string body, OnResult on_result);
+
+  // Fails if the object is larger than `bytes_max`.
+  void get(const S3Object& object, std::size_t bytes_max, OnResult on_result);
+
+ private:
+  S3Client(boost::asio::io_context& io, const S3Config& config, const TlsTrust& trust);
+
+  void send(const S3Object& object, WebRequest request, OnResult on_result);
+  [[nodiscard]] S3Result<HttpAnswer> finish(WebResult result);
+
+  const S3Config config_;
+  WebClient web_;
+  S3Credentials credentials_;
+};
+
+}  // namespace node

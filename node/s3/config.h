@@ -1,0 +1,35 @@
+// The address of an S3-compatible store and the credentials for it.
+#pragma once
+
+#include <chrono>
+#include <string>
+
+namespace node {
+
+struct AwsKeys {
+  std::string id;
+  std::string secret;
+  std::string session_token{};  // Only temporary keys have one.
+
+  bool operator==(const AwsKeys&) const = default;
+};
+
+struct AwsRole {
+  std::string arn;           // Empty if the static keys are used directly.
+  std::string sts_endpoint;  // A URL without a trailing slash.
+  std::string session_name;  // Identifies the peer in the store's audit log.
+  std::string external_id;   // Optional.
+  std::chrono::seconds duration{3'600};
+};
+
+struct S3Config {
+  std::string endpoint;  // A URL without a trailing slash.
+  std::string region = "us-east-1";
+  bool path_style = true;  // If false, the bucket is part of the host name.
+  std::string ca_file;     // Replaces the system's certificate authorities.
+  std::string proxy;       // "host:port", or empty.
+  AwsKeys keys;
+  AwsRole role;
+};
+
+}  // namespace node

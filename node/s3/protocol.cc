@@ -1,0 +1,163 @@
+#include "node/s3/protocol.h"
+
+#include <openssl/sha.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "crdt/base/bytes.h"
+#include "slack/text/ascii.h"
+#include "slack/text/form.h"
+
+namespace node {
+namespace {
+
+constexpr std::size_t kObjectKeyBytesMax = 1'024;  // S3's limit.
+constexpr std::size_t kAwsWordBytesMax = 63;       // Bucket names, error codes and regions.
+
+bool is_alphanumeric_or(char c, std::string_view others) {
+  return slack::is_letter(c) || slack::is_digit(c) || others.find(c) != std::string_view::npos;
+}
+
+bool is_aws_word(std::string_view text) {
+  return !text.empty() && text.size() <= kAwsWordBytesMax &&
+         std::ranges::all_of(text, [](char c) { return is_alphanumeric_or(c, "-._"); });
+}
+
+// The canonical encoding of Signature Version 4.
+std::string encode_object_key(std::string_view key) {
+  constexpr std::string_view kHex = "0123456789ABCDEF";
+  std::string out;
+  for (const char c : key) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (is_alphanumeric_or(c, "-._~/")) {
+      out += c;
+    } else {
+      out.append({'%', kHex[byte >> 4], kHex[byte & 15]});
+    }
+  }
+  return out;
+}
+
+std::string payload_hash(std::string_view body) {
+  std::string digest(SHA256_DIGEST_LENGTH, '\0');
+  SHA256(reinterpret_cast<const unsigned char*>(body.data()), body.size(),
+         reinterpret_cast<unsigned char*>(digest.data()));
+  return crdt::to_hex(digest);
+}
+
+// Returns the text of the first such element without white space, or "". The elements read here
+// have no attributes, and their values need no entities.
+std::string xml_element(std::string_view xml, const std::string& name) {
+  const std::size_t open = xml.find("<" + name + ">");
+  if (open == std::string_view::npos) return "";
+  xml.remove_prefix(open + name.size() + 2);
+  const std::size_t close = xml.find("</" + name + ">");
+  if (close == std::string_view::npos) return "";
+  std::string text(xml.substr(0, close));
+  std::erase_if(text, [](char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; });
+  return text;
+}
+
+}  // namespace
+
+bool is_bucket_name(std::string_view text) { return text.size() >= 3 && is_aws_word(text); }
+
+bool is_credential(std::string_view text) {
+  return !text.empty() && std::ranges::all_of(text, [](char c) { return c > ' ' && c < 0x7f; });
+}
+
+crdt::Result<S3Object> parse_s3_url(std::string_view url) {
+  constexpr std::string_view kScheme = "s3://";
+  const std::size_t slash = url.find('/', kScheme.size());
+  if (slack::to_lower(url.substr(0, kScheme.size())) != kScheme ||
+      slash == std::string_view::npos || slash + 1 == url.size()) {
+    return crdt::Error("expected s3://bucket/key");
+  }
+  S3Object object{std::string(url.substr(kScheme.size(), slash - kScheme.size())),
+                  std::string(url.substr(slash + 1))};
+  if (!is_bucket_name(object.bucket)) return crdt::Error("the S3 bucket name is invalid");
+  if (object.key.size() > kObjectKeyBytesMax) {
+    return crdt::Error("the S3 key is longer than 1,024 bytes");
+  }
+  return object;
+}
+
+std::string object_url(const S3Config& config, const S3Object& object) {
+  const bool is_label = std::ranges::none_of(
+      object.bucket, [](char c) { return c == '.' || c == '_' || slack::is_upper(c); });
+  std::string url = config.endpoint;
+  if (config.path_style || !is_label) {
+    url.append("/").append(object.bucket);
+  } else {
+    url.insert(url.find("//") + 2, object.bucket + ".");
+  }
+  return url + "/" + encode_object_key(object.key);
+}
+
+void add_aws_signing(WebRequest& request, std::string_view service, const std::string& region,
+                     const AwsKeys& keys) {
+  request.aws_sigv4 = "aws:amz:" + region + ":" + std::string(service);
+  request.user = keys.id;
+  request.password = keys.secret;
+  request.headers.emplace_back("x-amz-content-sha256", payload_hash(request.body));
+  if (!keys.session_token.empty()) {
+    request.headers.emplace_back("x-amz-security-token", keys.session_token);
+  }
+}
+
+WebRequest assume_role_request(const S3Config& config) {
+  const AwsRole& role = config.role;
+  WebRequest request;
+  request.method = "POST";
+  request.url = role.sts_endpoint + "/";
+  request.headers.emplace_back("Content-Type", "application/x-www-form-urlencoded");
+  request.body = "Action=AssumeRole&Version=2011-06-15";
+  const auto add = [&request](std::string_view name, const std::string& value) {
+    if (!value.empty()) request.body.append("&").append(slack::form_encode(name, value));
+  };
+  add("RoleArn", role.arn);
+  add("RoleSessionName", role.session_name);
+  add("ExternalId", role.external_id);
+  add("DurationSeconds", std::to_string(role.duration.count()));
+  request.repeatable = true;
+  add_aws_signing(request, "sts", config.region, config.keys);
+  return request;
+}
+
+S3Result<AwsKeys> parse_assumed_keys(std::string_view xml) {
+  AwsKeys keys{xml_element(xml, "AccessKeyId"), xml_element(xml, "SecretAccessKey"),
+               xml_element(xml, "SessionToken")};
+  if (is_credential(keys.id) && is_credential(keys.secret) && is_credential(keys.session_token)) {
+    return keys;
+  }
+  return S3Failure{"the STS response contains no credentials; check s3.sts_endpoint"};
+}
+
+S3Result<HttpAnswer> check_aws_response(std::string_view service, WebResult result) {
+  S3Failure failure{std::string(service)};
+  if (!result) {
+    failure.message += " request failed: " + result.error().message;
+    failure.temporary =
+        result.error().kind != WebFailure::Kind::kInvalid && !result.error().too_long();
+    return failure;
+  }
+  const int status = result->status;
+  if (status == 200) return std::move(*result);
+
+  // Only the code is reported. The rest of an error can quote the request, including its token.
+  const std::string code = xml_element(result->body, "Code");
+  failure.message += " returned HTTP " + std::to_string(status);
+  if (is_aws_word(code)) failure.message += " (" + code + ")";
+  const std::string_view region = result->header("x-amz-bucket-region");
+  if (status <= 400 && is_aws_word(region)) {
+    failure.message.append("; the bucket is in region ").append(region);
+  }
+  failure.stale_keys =
+      code == "ExpiredToken" || code == "InvalidAccessKeyId" || code.starts_with("InvalidToken");
+  failure.temporary =
+      status >= 500 || status == 429 || code == "RequestTimeout" || code == "Throttling";
+  return failure;
+}
+
+}  // namespace node
