@@ -6,6 +6,8 @@
 
 #include "crdt/base/check.h"
 #include "crdt/base/planted.h"
+#include "slack/inbound/http.h"
+#include "slack/text/media_type.h"
 
 namespace node {
 namespace {
@@ -21,6 +23,14 @@ bool is_about_a_link(const Event& event) {
 
 bool is_about_an_exchange(const Event& event) {
   return std::holds_alternative<HttpRequest>(event) || std::holds_alternative<HttpGone>(event);
+}
+
+// Commands and interactions are forms. Only the Events API sends JSON.
+bool is_events_api_request(const Event& event) {
+  const auto* request = std::get_if<HttpRequest>(&event);
+  return request != nullptr && request->listener == Listener::kPublic &&
+         slack::is_media_type(request->content_type, kJson) &&
+         slack::is_slack_path(request->target);
 }
 
 // What a Replica may still cause when its writes were not committed: answers, but no gossip and no
@@ -115,10 +125,23 @@ void Driver::run_batch(const crdt::Now& now) {
   if (const auto worked = store_.work_ahead(); !worked) recover(now, worked.error());
 }
 
+Effects Driver::step(const crdt::Now& now, crdt::Transaction& txn, const Event& event) {
+  if (!stopwatch_ || !is_events_api_request(event)) return replica_->step(now, txn, event);
+  const crdt::Instant start = stopwatch_();
+  Effects effects = replica_->step(now, txn, event);
+  const std::chrono::duration<double, std::milli> elapsed = stopwatch_() - start;
+  // Anyone can send an unsigned request, so rejected ones must not fill the CSV.
+  const auto rejected = [](const HttpReply& reply) { return reply.status / 100 == 4; };
+  if (std::ranges::none_of(effects.replies, rejected)) {
+    effects.samples.push_back({slack::Metric::kEventParsing, elapsed.count()});
+  }
+  return effects;
+}
+
 Effects Driver::step_all(const crdt::Now& now, crdt::Transaction& txn,
                          const std::vector<Event>& batch) {
   Effects effects;
-  for (const Event& event : batch) effects.append(replica_->step(now, txn, event));
+  for (const Event& event : batch) effects.append(step(now, txn, event));
   effects.append(replica_->step(now, txn, BatchEnd{}));
   return effects;
 }

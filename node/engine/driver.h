@@ -18,9 +18,11 @@
 // Thread   one.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "crdt/base/instant.h"
@@ -61,6 +63,11 @@ class Driver {
   Driver(Store& store, Performer& performer, ReplicaConfig config, const crdt::Rng::Seed& seed,
          const crdt::Now& now);
 
+  // Enables a kEventParsing sample for each valid Slack event. `stopwatch` reads a monotonic clock.
+  // It affects nothing but those samples.
+  using Stopwatch = std::function<crdt::Instant()>;
+  void time_events_with(Stopwatch stopwatch) { stopwatch_ = std::move(stopwatch); }
+
   // False when the queue is full: the caller refuses the request or closes the link. Only what
   // carries new work is ever refused; that something has gone always fits. REQUIRES exchange ids
   // that grow in the order of submission.
@@ -83,6 +90,7 @@ class Driver {
   void build(const crdt::Now& now, Replica::Mode mode);
   void drop_replica();
   void probe(const crdt::Now& now);
+  Effects step(const crdt::Now& now, crdt::Transaction& txn, const Event& event);
   Effects step_all(const crdt::Now& now, crdt::Transaction& txn, const std::vector<Event>& batch);
   void recover(const crdt::Now& now, const CommitError& error);
   // Whether what the Replica knows and what this transaction read is what is stored.
@@ -94,6 +102,7 @@ class Driver {
   Performer& performer_;
   ReplicaConfig config_;
   crdt::Rng rng_;
+  Stopwatch stopwatch_;
   std::unique_ptr<Replica> replica_;
   std::vector<Event> queue_;
   std::vector<Event> batch_;  // Out of the queue, not yet committed; empty between batches.

@@ -2,10 +2,12 @@
 
 #include <spdlog/logger.h>
 #include <spdlog/pattern_formatter.h>
+#include <spdlog/sinks/base_sink.h>
 #include <spdlog/sinks/rotating_file_sink.h>
 #include <spdlog/sinks/stdout_sinks.h>
 
 #include <algorithm>
+#include <mutex>
 #include <utility>
 
 namespace node {
@@ -33,6 +35,33 @@ spdlog::sink_ptr sink_of(const LogConfig& config) {
                                                                 config.rotate_files);
 }
 
+// Passes lines to a receiver, and buffers them while there is none.
+class LogCopySink final : public spdlog::sinks::base_sink<std::mutex> {
+ public:
+  void attach(Log::Receiver receiver) {
+    const std::scoped_lock lock(mutex_);
+    receiver_ = std::move(receiver);
+    flush_();
+  }
+
+ private:
+  static constexpr std::size_t kBufferBytesMax = 64 << 10;  // Startup writes only a few lines.
+
+  void sink_it_(const spdlog::details::log_msg& message) override {
+    if (buffer_.size() < kBufferBytesMax) formatter_->format(message, buffer_);
+    flush_();
+  }
+
+  void flush_() override {
+    if (!receiver_ || buffer_.size() == 0) return;
+    receiver_({buffer_.data(), buffer_.size()});
+    buffer_.clear();
+  }
+
+  Log::Receiver receiver_;
+  spdlog::memory_buf_t buffer_;
+};
+
 }  // namespace
 
 class Log::Spdlog {
@@ -40,11 +69,13 @@ class Log::Spdlog {
   explicit Spdlog(spdlog::sink_ptr sink) : logger("muster", std::move(sink)) {}
 
   spdlog::logger logger;
+  std::shared_ptr<LogCopySink> copy = std::make_shared<LogCopySink>();
 };
 
 crdt::Result<std::unique_ptr<Log>> Log::open(const LogConfig& config) {
   try {
     auto spdlog = std::make_unique<Spdlog>(sink_of(config));
+    if (config.copied) spdlog->logger.sinks().push_back(spdlog->copy);
     spdlog->logger.set_level(level_of(config.level));
     spdlog->logger.set_formatter(std::make_unique<spdlog::pattern_formatter>(
         "%Y-%m-%dT%H:%M:%S.%eZ %l %v", spdlog::pattern_time_type::utc));
@@ -74,6 +105,8 @@ void Log::write(Level level, std::string_view text, const Uuid& request) {
   line += clean ? std::string(text) : escape_control(text);
   spdlog_->logger.log(level_of(level), spdlog::string_view_t(line.data(), line.size()));
 }
+
+void Log::copy_to(Receiver receiver) { spdlog_->copy->attach(std::move(receiver)); }
 
 crdt::Result<Level> parse_level(std::string_view text) {
   if (text == "debug") return Level::kDebug;

@@ -7,6 +7,7 @@
 // Thread   any.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -21,6 +22,7 @@ struct LogConfig {
   std::string file;                     // Empty for standard error.
   std::size_t rotate_bytes = 64 << 20;  // One file greps in well under a second.
   std::size_t rotate_files = 5;         // Then the oldest goes.
+  bool copied = false;                  // Enables Log::copy_to().
 };
 
 class Log {
@@ -34,6 +36,11 @@ class Log {
   [[nodiscard]] bool writes(Level level) const;
   void write(Level level, std::string_view text, const Uuid& request = {});
   void write(const Notice& notice) { write(notice.level, notice.text, notice.request); }
+
+  // If LogConfig::copied is set, passes every formatted line to `receiver`, starting with those
+  // written so far. It runs on the writing thread and must not log. Null detaches it.
+  using Receiver = std::function<void(std::string_view lines)>;
+  void copy_to(Receiver receiver);
 
  private:
   class Spdlog;

@@ -70,6 +70,12 @@ std::string_view without_end_space(std::string_view text) {
   return text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
 }
 
+std::string_view without_padding(std::string_view text) {
+  if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
+  text = without_end_space(text);
+  return text.empty() ? text : text.substr(text.find_first_not_of(" \t\r\n"));
+}
+
 crdt::Result<void> write_new_file(const std::string& path, std::string_view text) {
   const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
   if (descriptor < 0) return failed("write", path);

@@ -22,6 +22,9 @@ struct TextFile {
 // Editors end a file's last line; a secret or a name in it ends before that.
 [[nodiscard]] std::string_view without_end_space(std::string_view text);
 
+// Removes a UTF-8 byte order mark and the white space at both ends.
+[[nodiscard]] std::string_view without_padding(std::string_view text);
+
 // Mode 0600. Never replaces a file: an Error where one is there.
 [[nodiscard]] crdt::Result<void> write_new_file(const std::string& path, std::string_view text);
 

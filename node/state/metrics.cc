@@ -177,7 +177,7 @@ std::string to_prometheus(const Status& status) {
     out.add(name + "_total", value,
             help == status.counter_help.end() ? help_of(name) : help->second);
   }
-  return out.take();
+  return out.take() + (status.system ? status.system->metrics : "");
 }
 
 }  // namespace node

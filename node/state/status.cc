@@ -34,6 +34,7 @@ void write(slack::JsonWriter& json, const SystemFacts& system) {
   count(json, "memory_bytes", system.memory_bytes);
   count(json, "link_bytes_sent", system.link_bytes_sent);
   count(json, "link_bytes_received", system.link_bytes_received);
+  if (!system.export_error.empty()) json.field("export_error", system.export_error);
   json.end_object();
 }
 

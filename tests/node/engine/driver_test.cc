@@ -63,6 +63,9 @@ class LoudPerformer final : public node::Performer {
     if (!effects.sends.empty()) log_.push_back("send");
     if (!effects.dials.empty()) log_.push_back("dial");
     for (const node::Notice& notice : effects.notices) notices.push_back(notice.text);
+    for (const slack::Sample& sample : effects.samples) {
+      if (sample.metric == slack::Metric::kEventParsing) parsing_ms.push_back(sample.value);
+    }
   }
   void drop_links() override { log_.push_back("drop links"); }
   void drop_exchanges(ExchangeId first_kept) override {
@@ -71,6 +74,7 @@ class LoudPerformer final : public node::Performer {
 
   std::vector<HttpReply> replies;
   std::vector<std::string> notices;
+  std::vector<double> parsing_ms;
 
  private:
   std::vector<std::string>& log_;
@@ -143,6 +147,23 @@ class DriverTest : public testing::Test {
 };
 
 constexpr const char* kRefused = "cannot store changes";
+
+TEST_F(DriverTest, TimesOnlyAuthenticEvents) {
+  start();
+  int readings = 0;
+  driver->time_events_with([&readings] { return crdt::Instant(++readings * 250us); });
+  list();
+  EXPECT_EQ(readings, 0);
+  for (const char* secret : {"secret", "forged"}) {
+    HttpRequest event = command("");
+    event.content_type = "application/json; charset=utf-8";
+    event.body = R"({"type":"url_verification","challenge":"c"})";
+    event.signatures = {slack::sign(secret, 1790000000s, event.body)};
+    submit(event);
+  }
+  driver->run_batch(now);
+  EXPECT_THAT(performer.parsing_ms, ElementsAre(0.25));
+}
 
 // The store may be another one by then: what the Replica remembers would not be in it.
 TEST_F(DriverTest, WhereWorkBetweenCommitsFailsTheReplicaIsBuiltAnewFromWhatIsStored) {
