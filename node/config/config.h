@@ -1,23 +1,12 @@
-// Config: the file that `muster serve` runs by. Every setting has one place and one meaning; what
-// is not understood is refused, because a misspelt limit would otherwise be no limit.
+// The configuration file of `muster serve`. docs/configuration.md lists its keys.
 //
-// Shape    JSON without comments. Relative paths are relative to the file. `muster init` writes
-//          one.
-//            name, letter, data_dir, identity_file, reply_hold_ms, drain_ms, retention_days
-//            slack  {listen, signing_secret_file or signing_secret_env,
-//                    bot_token_file or bot_token_env, api_url, proxy}
-//            admin  {listen}, or nothing
-//            peers  {listen, cluster, list: [{name, address, public_key}],
-//                    membership_file, cluster_secret_file, address}
-//            limits {body_bytes, connections}
-//            log    {level, file, rotate_bytes, rotate_files}
-//            store  {map_bytes, disk_reserve_bytes}
-// Errors   one sentence that names the file and the place in it. What is merely unwise is a
-//          warning.
+// Unknown keys are errors, because a misspelled limit would otherwise be ignored. An error names
+// the file and the key. Settings that are valid but unwise produce warnings.
 #pragma once
 
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -25,6 +14,8 @@
 #include "node/net/slack_api_config.h"
 #include "node/os/log.h"
 #include "node/replica/replica.h"
+#include "node/s3/config.h"
+#include "node/telemetry/config.h"
 
 namespace node {
 
@@ -44,10 +35,20 @@ struct Config {
   // few checks of most of them; what is sent meanwhile is served.
   std::chrono::milliseconds drain{5'000};
   LogConfig log;
+  TelemetryConfig telemetry;
+  std::optional<S3Config> s3;
+  bool allow_private_addresses = false;  // For picture URLs.
   bool accept_restored = false;  // On the command line only: serve a copy although nobody vouches.
   std::vector<std::string> warnings;
   std::vector<std::string> files;  // That it was read from.
+
+  [[nodiscard]] bool admits_no_workspace() const {
+    return replica.app.oauth() && replica.app.workspaces.empty() && slack_api.token.empty();
+  }
 };
+
+inline constexpr const char* kNoWorkspaceWarning =
+    "no workspace may install the app, because slack.workspaces is empty and there is no bot token";
 
 [[nodiscard]] crdt::Result<Config> load_config(const std::string& path);
 

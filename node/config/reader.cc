@@ -4,7 +4,10 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "node/core/replica_name.h"
+#include "node/net/host_port.h"
 #include "node/os/log.h"
+#include "node/os/text_file.h"
 
 namespace node {
 namespace {
@@ -124,6 +127,47 @@ std::uint64_t ConfigReader::number_or(std::string_view key, std::uint64_t fallba
     return fallback;
   }
   return number;
+}
+
+std::chrono::seconds ConfigReader::seconds_or(std::string_view key, std::chrono::seconds fallback,
+                                              std::uint64_t min, std::uint64_t max) {
+  return std::chrono::seconds(
+      number_or(key, static_cast<std::uint64_t>(fallback.count()), min, max));
+}
+
+bool ConfigReader::flag_or(std::string_view key, bool fallback) {
+  const nlohmann::json* found = find(key);
+  if (found == nullptr) return fallback;
+  if (found->is_boolean()) return found->get<bool>();
+  fail(key, "expected true or false");
+  return fallback;
+}
+
+std::string ConfigReader::name(std::string_view key) {
+  std::string value = text(key);
+  if (!is_name(value)) fail(key, "expected up to 64 letters, digits, dots, dashes and underscores");
+  return value;
+}
+
+std::string ConfigReader::address(std::string_view key) {
+  std::string value = text(key);
+  if (const auto parsed = parse_host_port(value); !parsed) fail(key, parsed.error().message);
+  return value;
+}
+
+std::string ConfigReader::trimmed_or(std::string_view key, std::string_view fallback) {
+  return std::string(without_padding(text_or(key, fallback)));
+}
+
+std::vector<std::string> ConfigReader::trimmed_list(std::string_view key) {
+  const nlohmann::json* found = find(key);
+  std::vector<std::string> all;
+  if (found == nullptr) return all;
+  for (const nlohmann::json& item : *found) {
+    if (item.is_string()) all.emplace_back(without_padding(item.get_ref<const std::string&>()));
+  }
+  if (!found->is_array() || all.size() != found->size()) fail(key, "expected a list of strings");
+  return all;
 }
 
 ConfigReader ConfigReader::object(std::string_view key) {

@@ -5,6 +5,7 @@
 // Errors   each names the place, as in "slack.listen: expected a string".
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
@@ -29,19 +30,31 @@ class ConfigReader {
   [[nodiscard]] std::string text_or(std::string_view key, std::string_view fallback);
   [[nodiscard]] std::uint64_t number_or(std::string_view key, std::uint64_t fallback,
                                         std::uint64_t min, std::uint64_t max);
+  [[nodiscard]] std::chrono::seconds seconds_or(std::string_view key, std::chrono::seconds fallback,
+                                                std::uint64_t min, std::uint64_t max);
+  [[nodiscard]] bool flag_or(std::string_view key, bool fallback);
+  [[nodiscard]] std::string name(std::string_view key);     // A required peer or cluster name.
+  [[nodiscard]] std::string address(std::string_view key);  // A required "host:port".
   [[nodiscard]] ConfigReader object(std::string_view key);  // Where missing, an empty one.
   [[nodiscard]] std::vector<ConfigReader> list(std::string_view key);
   [[nodiscard]] bool has(std::string_view key);
+
+  // These remove the white space around each string.
+  [[nodiscard]] std::string trimmed_or(std::string_view key, std::string_view fallback);
+  [[nodiscard]] std::vector<std::string> trimmed_list(std::string_view key);
 
   // After the last key.
   void refuse_unknown();
 
   // Refuses the value of `key`, or the object itself where `key` is empty.
   void fail(std::string_view key, const std::string& what);
+  [[nodiscard]] bool failed() const { return error_->has_value(); }
+
+  // The full name of `key`, such as "slack.listen".
+  [[nodiscard]] std::string place_of(std::string_view key) const;
 
  private:
   const nlohmann::json* find(std::string_view key);
-  [[nodiscard]] std::string place_of(std::string_view key) const;
 
   const nlohmann::json* value_;
   std::string place_;

@@ -1,0 +1,66 @@
+// The files and environment variables that a configuration refers to.
+//
+// They are read in a second pass, so that errors in the configuration itself are reported first.
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "node/config/config.h"
+#include "node/config/reader.h"
+
+namespace node {
+
+// The location of a secret. At most one of `file` and `variable` is set.
+struct SecretSource {
+  std::string key;  // The setting, such as "slack.bot_token_file".
+  std::string file;
+  std::string variable{};
+
+  [[nodiscard]] bool is_set() const { return !file.empty() || !variable.empty(); }
+  [[nodiscard]] std::string name() const {
+    return file.empty() ? "the variable " + variable : file;
+  }
+  // Explains why the source yielded no secret.
+  [[nodiscard]] std::string absence() const;
+};
+
+[[nodiscard]] bool is_missing_file(const std::string& path);
+
+class ConfigFiles {
+ public:
+  // Reports errors to `root`, and warnings and the files read to `config`.
+  ConfigFiles(std::filesystem::path folder, ConfigReader& root, Config& config)
+      : folder_(std::move(folder)), root_(root), config_(config) {}
+
+  // Resolves a path against the configuration's folder. An empty path stays empty.
+  [[nodiscard]] std::string path(const std::string& text) const;
+
+  // Reads the settings `name`_file and `name`_env, which exclude each other.
+  [[nodiscard]] SecretSource source(ConfigReader& section, const std::string& name) const;
+
+  // Returns the secret without padding. `hint` is appended to the error for a missing file.
+  [[nodiscard]] std::string read(const SecretSource& source, std::string_view hint = {});
+  // Like read(), but an empty secret is an error too.
+  [[nodiscard]] std::string require(const SecretSource& source, std::string_view hint = {});
+  // Like require(), but the secret must be a single line.
+  [[nodiscard]] std::string require_line(const SecretSource& source, std::string_view hint = {});
+
+  void fail(std::string_view key, const std::string& what) { root_.fail(key, what); }
+
+  // Adds a step to the second pass. The steps run in order until one fails.
+  void defer(std::function<void()> step) { deferred_.push_back(std::move(step)); }
+  void run_deferred();
+
+ private:
+  std::filesystem::path folder_;
+  ConfigReader& root_;
+  Config& config_;
+  std::vector<std::function<void()>> deferred_;
+};
+
+}  // namespace node

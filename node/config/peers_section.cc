@@ -1,0 +1,87 @@
+#include <utility>
+
+#include "node/config/membership_file.h"
+#include "node/config/sections.h"
+
+namespace node {
+namespace {
+
+void refuse_duplicate_peer(ConfigReader& entry, const gossip::PeerConfig& peer,
+                           const ReplicaConfig& replica) {
+  if (peer.name == replica.name) {
+    entry.fail("name", "this is the peer itself; list only the others");
+  }
+  for (const gossip::PeerConfig& other : replica.gossip.peers) {
+    if (other.name == peer.name) entry.fail("name", "two peers are called " + peer.name);
+    if (other.public_key == peer.public_key) {
+      entry.fail("public_key", other.name + " and " + peer.name +
+                                   " have the same key; each peer needs its own (muster init)");
+    }
+  }
+}
+
+void load_peer_list(ConfigReader& section, ReplicaConfig& replica) {
+  for (ConfigReader& entry : section.list("list")) {
+    gossip::PeerConfig peer;
+    peer.name = entry.name("name");
+    peer.address = entry.address("address");
+    if (const auto parsed = gossip::public_key_from_hex(entry.text("public_key"))) {
+      peer.public_key = *parsed;
+    } else {
+      entry.fail("public_key", parsed.error().message);
+    }
+    entry.refuse_unknown();
+    refuse_duplicate_peer(entry, peer, replica);
+    replica.gossip.peers.push_back(std::move(peer));
+  }
+  if (replica.gossip.peers.size() > gossip::Config::kPeersMax) {
+    section.fail("list", "at most " + std::to_string(gossip::Config::kPeersMax) + " peers");
+  }
+}
+
+void read_roster_settings(ConfigFiles& files, Config& config) {
+  gossip::Config& gossip = config.replica.gossip;
+  auto membership = load_membership(config.membership_file, gossip.cluster);
+  if (!membership) return files.fail("peers.membership_file", membership.error().message);
+  gossip.operators = std::move(membership->operators);
+  gossip.roster = std::move(membership->entries);
+  // A joining peer receives these, one per line.
+  gossip.member_secrets = config.replica.signing_secret;
+  if (!config.slack_api.token.empty()) gossip.member_secrets += '\n' + config.slack_api.token;
+}
+
+void read_cluster_secret(const SecretSource& source, ConfigFiles& files, gossip::Config& gossip) {
+  const auto key = gossip::private_key_from_hex(files.read(source));
+  if (!key) {
+    return files.fail(source.key, source.file + " holds no secret (" + key.error().message + ")");
+  }
+  gossip.cluster_secret.emplace().bytes = key->bytes;
+}
+
+}  // namespace
+
+void load_peers_section(ConfigReader section, ConfigFiles& files, Config& config) {
+  gossip::Config& gossip = config.replica.gossip;
+  config.peers_listen = section.address("listen");
+  gossip.cluster = section.name("cluster");
+  config.membership_file = files.path(section.text_or("membership_file", ""));
+  const SecretSource secret{"peers.cluster_secret_file",
+                            files.path(section.text_or("cluster_secret_file", ""))};
+  if (section.has("address")) gossip.address = section.address("address");
+  load_peer_list(section, config.replica);
+  section.refuse_unknown();
+
+  if (!config.membership_file.empty()) {
+    if (!secret.is_set()) section.fail("membership_file", "needs cluster_secret_file too");
+    files.defer([&files, &config] { read_roster_settings(files, config); });
+  }
+  if (secret.is_set()) {
+    files.defer([secret, &files, &gossip] { read_cluster_secret(secret, files, gossip); });
+  } else if (config.replica.app.oauth()) {
+    files.fail(secret.key,
+               "is missing; OAuth tokens are encrypted with this secret. Create the file with "
+               "`openssl rand -hex 32` and copy it to every peer");
+  }
+}
+
+}  // namespace node

@@ -1,0 +1,114 @@
+#include <utility>
+
+#include "node/config/base_url.h"
+#include "node/config/sections.h"
+#include "node/core/replica_name.h"
+#include "node/s3/protocol.h"
+#include "slack/text/ascii.h"
+
+namespace node {
+namespace {
+
+constexpr std::size_t kS3PrefixBytesMax = 512;        // Leaves room in a key of 1,024 bytes.
+constexpr std::size_t kRoleSessionNameBytesMax = 64;  // STS's limit.
+
+std::string aws_endpoint(const std::string& service, const std::string& region) {
+  return "https://" + service + "." + region + ".amazonaws.com" +
+         (region.starts_with("cn-") ? ".cn" : "");
+}
+
+BaseUrl load_endpoint(ConfigReader& section, std::string_view key, const std::string& fallback) {
+  const bool allow_http = section.flag_or("allow_http", false);
+  const auto url = parse_base_url(section.text_or(key, fallback));
+  if (!url) {
+    section.fail(key, url.error().message);
+    return {};
+  }
+  if (!url->secure && !allow_http) {
+    section.fail(key, "must use https:// unless the host is loopback or s3.allow_http is true");
+  }
+  return *url;
+}
+
+void load_s3_endpoints(ConfigReader& section, S3Config& s3) {
+  s3.region = slack::to_lower(section.trimmed_or("region", s3.region));
+  if (!is_name(s3.region)) section.fail("region", "expected a region such as us-east-1");
+  const BaseUrl url = load_endpoint(section, "endpoint", aws_endpoint("s3", s3.region));
+  const bool aws = url.host.ends_with(".amazonaws.com") || url.host.ends_with(".amazonaws.com.cn");
+  s3.endpoint = url.text;
+  s3.path_style = section.flag_or("path_style", !aws);
+  if (url.numeric && !s3.path_style) {
+    section.fail("path_style", "must be true if the endpoint is an IP address");
+  }
+  s3.role.sts_endpoint =
+      load_endpoint(section, "sts_endpoint", aws ? aws_endpoint("sts", s3.region) : url.text).text;
+}
+
+void load_aws_role(ConfigReader& section, const std::string& peer, AwsRole& role) {
+  role.arn = section.trimmed_or("role_arn", "");
+  if (section.has("role_arn") && !role.arn.starts_with("arn:")) {
+    section.fail("role_arn", "expected an ARN such as arn:aws:iam::123456789012:role/muster");
+  }
+  role.external_id = section.trimmed_or("external_id", "");
+  role.duration = section.seconds_or("role_seconds", role.duration, 900, 43'200);  // STS's limits.
+  role.session_name = ("muster-" + peer).substr(0, kRoleSessionNameBytesMax);
+}
+
+// Returns the prefix without empty components, and with a trailing slash unless it is empty.
+std::string load_key_prefix(ConfigReader& section) {
+  std::string prefix = "/";
+  for (const char c : section.trimmed_or("prefix", "muster") + "/") {
+    if (c != '/' || prefix.back() != '/') prefix += c;
+  }
+  if (prefix.size() > kS3PrefixBytesMax + 2 || prefix.find("/./") != std::string::npos ||
+      prefix.find("/../") != std::string::npos) {
+    section.fail("prefix", "expected at most 512 bytes, without . or .. as a component");
+  }
+  return prefix.substr(1);
+}
+
+void load_s3_export(ConfigReader& section, Config& config) {
+  S3ExportConfig target;
+  target.bucket = section.trimmed_or("bucket", "");
+  target.prefix = load_key_prefix(section);
+  target.origin = config.replica.gossip.cluster + "/" + config.replica.name;
+  target.interval = section.seconds_or("export_seconds", target.interval, 1, 86'400);
+  const bool logs = section.flag_or("export_logs", true);
+  if (!section.has("bucket")) return;
+  if (!is_bucket_name(target.bucket)) {
+    section.fail("bucket", "expected a bucket name of 3 to 63 characters, without s3:// or a path");
+  }
+  config.log.copied = logs;
+  config.telemetry.s3_export = std::move(target);
+}
+
+void require_for(ConfigReader& section, const char* required,
+                 std::initializer_list<const char*> dependents) {
+  for (const char* key : dependents) {
+    if (section.has(key) && !section.has(required)) {
+      section.fail(key, "has no effect without " + section.place_of(required));
+    }
+  }
+}
+
+}  // namespace
+
+void load_s3_section(ConfigReader section, ConfigFiles& files, Config& config) {
+  S3Config& s3 = config.s3.emplace();
+  load_s3_endpoints(section, s3);
+  s3.ca_file = files.path(section.text_or("ca_file", ""));
+  if (section.has("proxy")) s3.proxy = section.address("proxy");
+  s3.keys.id = section.trimmed_or("access_key_id", "");
+  const SecretSource secret = files.source(section, "secret_access_key");
+  load_aws_role(section, config.replica.name, s3.role);
+  load_s3_export(section, config);
+  section.refuse_unknown();
+
+  require_for(section, "role_arn", {"external_id", "role_seconds", "sts_endpoint"});
+  require_for(section, "bucket", {"prefix", "export_seconds", "export_logs"});
+  if (!is_credential(s3.keys.id)) section.fail("access_key_id", "expected an access key id");
+  if (!secret.is_set()) files.fail(secret.key, "expected this or secret_access_key_env");
+  files.defer([secret, &files, &s3] { s3.keys.secret = files.require_line(secret); });
+}
+
+}  // namespace node

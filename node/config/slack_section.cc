@@ -1,0 +1,107 @@
+#include "node/config/base_url.h"
+#include "node/config/sections.h"
+#include "slack/persona/input/fields.h"
+
+namespace node {
+namespace {
+
+constexpr const char* kWhereSecretIs =
+    "; Slack shows the secret under \"Basic Information\" of your app";
+
+// Pasting a token in place of a secret is a common mistake.
+void refuse_slack_token(std::string_view secret, const SecretSource& source, ConfigFiles& files) {
+  if (secret.starts_with("xox") || secret.starts_with("xapp-")) {
+    files.fail(source.key, source.name() + " holds a token of Slack's" + kWhereSecretIs);
+  }
+}
+
+void load_signing_secret(ConfigReader& section, ConfigFiles& files, std::string& secret) {
+  const SecretSource source = files.source(section, "signing_secret");
+  if (!source.is_set()) {
+    files.fail(source.key,
+               std::string("expected this or signing_secret_env, and not both") + kWhereSecretIs);
+  }
+  files.defer([source, &files, &secret] {
+    secret = files.require(source, kWhereSecretIs);
+    refuse_slack_token(secret, source, files);
+  });
+}
+
+// A missing token is not an error, because `muster init` names the file before it exists.
+void read_bot_token(const SecretSource& source, ConfigFiles& files, Config& config) {
+  SlackApiConfig& api = config.slack_api;
+  const slack::AppSettings& app = config.replica.app;
+  if (!source.variable.empty() || (source.is_set() && !is_missing_file(source.file))) {
+    api.token = files.read(source);
+  }
+  config.replica.slack_calls = app.oauth() || !api.token.empty();
+  if (!api.token.empty()) {
+    if (const auto valid = check_token(api.token); !valid) {
+      files.fail(source.key, valid.error().message);
+    }
+  } else if (!app.oauth() && source.is_set()) {
+    api.lacks = source.absence();
+  }
+}
+
+std::string authorize_url_for(std::string api_url) {
+  if (!api_url.ends_with('/')) api_url += '/';
+  const std::size_t api = api_url.rfind("/api/");
+  const bool in_path = api != std::string::npos && api > api_url.find("//") + 1;
+  if (in_path) api_url.resize(api + 1);
+  return api_url + "oauth/v2/authorize";
+}
+
+void load_oauth(ConfigReader& section, ConfigFiles& files, slack::AppSettings& app) {
+  app.client_id = section.trimmed_or("client_id", "");
+  const SecretSource source = files.source(section, "client_secret");
+  const std::string public_url = section.trimmed_or("public_url", "");
+  section.refuse_unknown();  // A misspelled key would otherwise be reported as missing.
+  if (app.client_id.empty() && !source.is_set() && public_url.empty()) return;
+
+  const std::string missing =
+      "is missing; OAuth needs client_id, client_secret_file or client_secret_env, and public_url";
+  if (app.client_id.empty()) section.fail("client_id", missing);
+  if (!source.is_set()) section.fail("client_secret_file", missing);
+  if (public_url.empty()) section.fail("public_url", missing);
+  const auto url = parse_base_url(public_url);
+  if (!url) return section.fail("public_url", url.error().message);
+  if (!url->secure) section.fail("public_url", "must use https:// unless the host is loopback");
+  app.public_url = url->text;
+  files.defer([source, &files, &app] {
+    app.client_secret = files.require_line(source, kWhereSecretIs);
+    refuse_slack_token(app.client_secret, source, files);
+  });
+}
+
+void load_workspaces(ConfigReader& section, slack::AppSettings& app) {
+  for (const std::string& text : section.trimmed_list("workspaces")) {
+    const auto id = slack::persona::parse_id(text, "TE");
+    if (!id && text != "*") {
+      return section.fail(
+          "workspaces", std::string("\"").append(text).append(
+                            "\" is not a workspace id (T...), an organization id (E...) or \"*\""));
+    }
+    app.workspaces.insert(id ? *id : text);
+  }
+}
+
+}  // namespace
+
+void load_slack_section(ConfigReader section, ConfigFiles& files, Config& config) {
+  config.slack_listen = section.address("listen");
+  load_signing_secret(section, files, config.replica.signing_secret);
+  const SecretSource token = files.source(section, "bot_token");
+  files.defer([token, &files, &config] { read_bot_token(token, files, config); });
+
+  SlackApiConfig& api = config.slack_api;
+  api.url = section.text_or("api_url", api.url);
+  if (const auto url = parse_api_url(api.url); !url) section.fail("api_url", url.error().message);
+  if (section.has("proxy")) api.proxy = section.address("proxy");
+
+  config.replica.app.authorize_url = authorize_url_for(api.url);
+  load_workspaces(section, config.replica.app);
+  load_oauth(section, files, config.replica.app);  // Last: it refuses unknown keys.
+}
+
+}  // namespace node
