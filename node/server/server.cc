@@ -106,8 +106,9 @@ boost::system::result<std::unique_ptr<Server>, StartFailure> Server::open(const 
     return StartFailure{judged.error()};
   if (const auto listening = server->listen(config); !listening)
     return StartFailure{listening.error()};
-  if (const auto ready = server->open_slack_api(config.slack_api); !ready)
-    return StartFailure{ready.error()};
+  auto outbound = OutboundServices::open(server->io_, config, *server, log);
+  if (!outbound) return StartFailure{outbound.error()};
+  server->outbound_ = std::move(*outbound);
   server->drain_ = config.drain;
   server->data_dir_ = config.data_dir;
   server->disk_reserve_bytes_ = config.disk_reserve_bytes;
@@ -120,6 +121,7 @@ boost::system::result<std::unique_ptr<Server>, StartFailure> Server::open(const 
   replica.debug_notices = log.writes(Level::kDebug);
   server->driver_ =
       std::make_unique<Driver>(*server->store_, performer, std::move(replica), seed, read_clock());
+  server->driver_->time_events_with([] { return read_clock().steady; });
   if (!server->driver_->read_only()) note_served(config, log);
   return server;
 }
@@ -222,6 +224,7 @@ crdt::Result<void> Server::listen(const Config& config) {
     return token != nullptr && token->role == AdminRole::kOperator;
   };
   options.trust = {may_import, std::max(config.body_bytes_max, kAdminBodyBytesMax)};
+  options.trust.upload_paths = {"/onboard", "/personas/picture"};
   options.connections_max = kAdminConnectionsMax;
   auto admin = HttpServer::listen(io_, options, *this);
   if (!admin) return admin.error();
@@ -230,25 +233,6 @@ crdt::Result<void> Server::listen(const Config& config) {
   auto peers = PeerTransport::listen(io_, config.peers_listen, *this);
   if (!peers) return peers.error();
   peers_ = std::move(*peers);
-  return {};
-}
-
-crdt::Result<void> Server::open_slack_api(const SlackApiConfig& api) {
-  if (!api.lacks.empty()) {
-    log_.write(Level::kWarning, api.lacks + ": without the app's bot token no channel has a board");
-  }
-  if (api.token.empty()) return {};
-  SlackClient::Options options;
-  options.api = api;
-  auto client =
-      SlackClient::open(io_, options, [this](ApiAnswer answer, std::string_view why_lost) {
-        if (!why_lost.empty()) {
-          log_.write(Level::kWarning, "a call of Slack got no answer: " + std::string(why_lost));
-        }
-        static_cast<void>(submit(std::move(answer)));  // Never refused: it is no work.
-      });
-  if (!client) return crdt::Error("cannot call Slack: " + client.error().message);
-  slack_api_ = std::move(*client);
   return {};
 }
 
@@ -261,7 +245,7 @@ void Server::run() {
   io_.run();
 }
 
-SystemFacts Server::measure() const {
+SystemFacts Server::measure(const HttpRequest& request) const {
   const DiskSpace disk = disk_space_of(data_dir_);
   SystemFacts facts;
   facts.store_bytes = store_->size().used_bytes;
@@ -275,13 +259,17 @@ SystemFacts Server::measure() const {
   facts.memory_bytes = resident_anonymous_bytes();
   facts.link_bytes_sent = peers_->bytes_sent();
   facts.link_bytes_received = peers_->bytes_received();
+  facts.export_error = outbound_->telemetry().export_error();
+  if (request.target.starts_with("/metrics")) {
+    facts.metrics = outbound_->telemetry().to_prometheus();
+  }
   return facts;
 }
 
 bool Server::submit(Event event) {
   const auto* request = std::get_if<HttpRequest>(&event);
   const bool asked = request != nullptr && request->listener == Listener::kAdmin;
-  if (asked) static_cast<void>(driver_->submit(measure()));  // Never refused: it is no work.
+  if (asked) static_cast<void>(driver_->submit(measure(*request)));  // Never refused.
   if (!driver_->submit(std::move(event))) return false;
   schedule_turn();
   return true;
@@ -356,8 +344,7 @@ void Server::perform(Effects&& effects) {
   for (LinkSend& send : effects.sends) peers_->send(std::move(send));
   for (const LinkClose& close : effects.closes) peers_->close(close.link);
   for (const Dial& dial : effects.dials) peers_->dial(dial.address);
-  // There are none without a token: ReplicaConfig::slack_calls.
-  for (ApiCall& call : effects.calls) slack_api_->call(std::move(call));
+  outbound_->perform(effects);
   for (const Notice& notice : effects.notices) log_.write(notice);
 }
 

@@ -26,10 +26,10 @@
 #include "node/engine/write_behind.h"
 #include "node/net/http_server.h"
 #include "node/net/peer_transport.h"
-#include "node/net/slack_client.h"
 #include "node/net/tcp.h"
 #include "node/os/log.h"
 #include "node/os/service_manager.h"
+#include "node/server/outbound.h"
 
 namespace node {
 
@@ -77,8 +77,7 @@ class Server final : private Performer, private Intake {
   [[nodiscard]] crdt::Result<void> open_store(const Config& config);
   [[nodiscard]] crdt::Result<void> judge_standing(const Config& config);
   [[nodiscard]] crdt::Result<void> listen(const Config& config);
-  [[nodiscard]] crdt::Result<void> open_slack_api(const SlackApiConfig& api);
-  [[nodiscard]] SystemFacts measure() const;
+  [[nodiscard]] SystemFacts measure(const HttpRequest& request) const;
   // REQUIRES the store is open and all listen.
   [[nodiscard]] std::vector<AdminToken> open_access(const std::string& data_dir);
   void check_journal(crdt::Instant now);
@@ -102,7 +101,7 @@ class Server final : private Performer, private Intake {
   std::unique_ptr<HttpServer> slack_;
   std::unique_ptr<HttpServer> admin_;
   std::unique_ptr<PeerTransport> peers_;
-  std::unique_ptr<SlackClient> slack_api_;  // Absent without a token.
+  std::unique_ptr<OutboundServices> outbound_;
   std::unique_ptr<Driver> driver_;
   boost::asio::signal_set signals_;
   std::string data_dir_;

@@ -167,6 +167,9 @@ class Examination {
   }
 
   void look_at_slack() {
+    if (config_ && config_->admits_no_workspace()) {
+      find("no-workspace", kNoWorkspaceWarning, "list the workspace ids and restart this peer");
+    }
     if (!config_ || (config_->slack_api.token.empty() && config_->slack_api.lacks.empty())) return;
     looked_at_.emplace_back("Slack's Web API");
     take(examine_slack_api(config_->slack_api, kSlackPatience));

@@ -381,6 +381,14 @@ void judge_backlogs(const Json& status, std::vector<Finding>& findings) {
   }
 }
 
+void judge_export(const Json& system, std::vector<Finding>& findings) {
+  const std::string error = text(system, "export_error");
+  if (error.empty()) return;
+  findings.push_back({"failed-export", error,
+                      "check the s3 settings, the bucket's permissions and the network. Muster "
+                      "retries automatically and keeps up to spool.max_bytes on disk meanwhile"});
+}
+
 std::string share(std::uint64_t part, std::uint64_t whole) {
   return whole == 0 ? "" : " (" + std::to_string(100 * part / whole) + " %)";
 }
@@ -438,6 +446,7 @@ std::vector<Finding> judge_status(const Json& status, const std::string& softwar
     judge_retention_of(status, peer, findings);
   }
   const Json system = status.value("system", Json::object());
+  judge_export(system, findings);
   const auto disk = judge_disk(count(system, "disk_free_bytes"), count(system, "disk_bytes"),
                                count(system, "disk_reserve_bytes"), "");
   findings.insert(findings.end(), disk.begin(), disk.end());

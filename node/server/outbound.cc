@@ -1,0 +1,96 @@
+#include "node/server/outbound.h"
+
+#include <boost/asio/post.hpp>
+#include <utility>
+
+#include "node/os/clock.h"
+
+namespace node {
+namespace {
+
+PictureOptions::S3Download s3_picture_source(boost::asio::io_context& io, S3Client& s3) {
+  using Kind = WebFailure::Kind;
+  return [&io, &s3](const std::string& url, std::size_t bytes_max,
+                    const WebClient::OnResult& done) {
+    const auto object = parse_s3_url(url);
+    if (!object) {
+      const WebFailure failure{Kind::kInvalid, object.error().message};
+      return boost::asio::post(io, [done, failure] { done(failure); });
+    }
+    s3.get(*object, bytes_max, [done](S3Result<HttpAnswer> result) {
+      if (result) return done(std::move(*result));
+      const S3Failure failure = result.error();
+      done(WebFailure{failure.temporary ? Kind::kUnreachable : Kind::kInvalid, failure.message});
+    });
+  };
+}
+
+}  // namespace
+
+crdt::Result<std::unique_ptr<OutboundServices>> OutboundServices::open(boost::asio::io_context& io,
+                                                                       const Config& config,
+                                                                       Intake& intake, Log& log) {
+  std::unique_ptr<OutboundServices> services(new OutboundServices(intake, log));
+  if (config.s3) {
+    auto s3 = S3Client::open(io, *config.s3);
+    if (!s3) return crdt::Error("cannot use S3: " + s3.error().message);
+    services->s3_ = std::move(*s3);
+  }
+  services->telemetry_ =
+      std::make_unique<Telemetry>(io, config.telemetry, services->s3_.get(), log);
+  if (const auto opened = services->open_slack(io, config); !opened) return opened.error();
+  if (const auto opened = services->open_pictures(io, config); !opened) return opened.error();
+  return services;
+}
+
+crdt::Result<void> OutboundServices::open_slack(boost::asio::io_context& io, const Config& config) {
+  const SlackApiConfig& api = config.slack_api;
+  if (!api.lacks.empty()) {
+    log_.write(Level::kWarning, api.lacks + ": without the app's bot token no channel has a board");
+  }
+  if (config.admits_no_workspace()) log_.write(Level::kWarning, kNoWorkspaceWarning);
+  if (!config.replica.slack_calls) return {};
+  auto client = SlackClient::open(io, {.api = api}, [this](ApiAnswer answer, std::string_view why) {
+    on_slack_answer(std::move(answer), why);
+  });
+  if (!client) return crdt::Error("cannot call Slack: " + client.error().message);
+  slack_ = std::move(*client);
+  return {};
+}
+
+crdt::Result<void> OutboundServices::open_pictures(boost::asio::io_context& io,
+                                                   const Config& config) {
+  PictureOptions options;
+  options.slack = config.slack_api;
+  options.allow_private_addresses = config.allow_private_addresses;
+  if (s3_) options.s3_download = s3_picture_source(io, *s3_);
+  options.on_download = [this](double ms) { record({slack::Metric::kPictureFetch, ms}); };
+  auto service = PictureService::open(io, options, [this](PictureAnswer answer) {
+    static_cast<void>(intake_.submit(std::move(answer)));  // Answers are never refused.
+  });
+  if (!service) return crdt::Error("cannot fetch pictures: " + service.error().message);
+  pictures_ = std::move(*service);
+  return {};
+}
+
+void OutboundServices::perform(Effects& effects) {
+  for (ApiCall& call : effects.calls) {
+    slack_call_starts_[call.call] = read_clock().steady;
+    slack_->call(std::move(call));
+  }
+  for (PictureCall& call : effects.pictures) pictures_->call(std::move(call));
+  telemetry_->record(effects.samples);
+}
+
+void OutboundServices::on_slack_answer(ApiAnswer answer, std::string_view why_lost) {
+  if (const auto start = slack_call_starts_.extract(answer.call); start && !answer.unsent) {
+    const std::chrono::duration<double, std::milli> elapsed = read_clock().steady - start.mapped();
+    record({slack::Metric::kSlackApiLatency, elapsed.count()});
+  }
+  if (!why_lost.empty()) {
+    log_.write(Level::kWarning, "a call of Slack got no answer: " + std::string(why_lost));
+  }
+  static_cast<void>(intake_.submit(std::move(answer)));
+}
+
+}  // namespace node

@@ -1,0 +1,50 @@
+// The services through which a peer reaches systems outside the cluster: Slack's Web API, picture
+// sources, and S3 with the telemetry that is exported to it.
+//
+// Use them only on the loop's thread. The loop must not run after they are destroyed.
+#pragma once
+
+#include <boost/asio/io_context.hpp>
+#include <map>
+#include <memory>
+#include <string_view>
+
+#include "node/config/config.h"
+#include "node/core/intake.h"
+#include "node/net/slack_client.h"
+#include "node/picture/service.h"
+#include "node/s3/client.h"
+#include "node/telemetry/telemetry.h"
+
+namespace node {
+
+class OutboundServices {
+ public:
+  // Answers are submitted to `intake`. It and `log` must outlive the services. REQUIRES the store's
+  // lock, which also protects the spool.
+  [[nodiscard]] static crdt::Result<std::unique_ptr<OutboundServices>> open(
+      boost::asio::io_context& io, const Config& config, Intake& intake, Log& log);
+
+  // Consumes the calls, pictures and samples of `effects`.
+  void perform(Effects& effects);
+
+  [[nodiscard]] const Telemetry& telemetry() const { return *telemetry_; }
+
+ private:
+  OutboundServices(Intake& intake, Log& log) : intake_(intake), log_(log) {}
+
+  [[nodiscard]] crdt::Result<void> open_slack(boost::asio::io_context& io, const Config& config);
+  [[nodiscard]] crdt::Result<void> open_pictures(boost::asio::io_context& io, const Config& config);
+  void on_slack_answer(ApiAnswer answer, std::string_view why_lost);
+  void record(const slack::Sample& sample) { telemetry_->record({&sample, 1}); }
+
+  Intake& intake_;
+  Log& log_;
+  std::unique_ptr<S3Client> s3_;  // Null unless S3 is configured.
+  std::unique_ptr<Telemetry> telemetry_;
+  std::unique_ptr<SlackClient> slack_;  // Null unless ReplicaConfig::slack_calls is set.
+  std::unique_ptr<PictureService> pictures_;
+  std::map<ApiCallId, crdt::Instant> slack_call_starts_;
+};
+
+}  // namespace node
