@@ -12,6 +12,9 @@
 #include <string>
 #include <vector>
 
+#include "node/cli/app/manifest.h"
+#include "node/cli/app/onboard.h"
+#include "node/cli/app/personas.h"
 #include "node/cli/bench/bench.h"
 #include "node/cli/cluster/admins.h"
 #include "node/cli/cluster/init.h"
@@ -33,6 +36,7 @@
 #include "node/cli/diagnose/status.h"
 #include "node/config/reader.h"
 #include "node/core/version.h"
+#include "node/picture/worker.h"
 
 extern "C" {
 // jemalloc reads this before main; its name is jemalloc's. One thread needs one arena.
@@ -82,6 +86,7 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   group("Try it", {add_demo, add_slack, add_bench});
   group("Run a peer", {add_init, add_join, add_serve, add_status, add_doctor});
   group("Run a cluster", {add_invite, add_peers, add_admins, add_config, add_forget});
+  group("Manage the Slack app", {add_manifest, add_onboard, add_personas});
   group("Keep what it holds", {add_backup, add_restore, add_export, add_import});
 }
 
@@ -129,6 +134,7 @@ int run(int argc, char** argv) {
 int main(int argc, char** argv) {
   // The demo starts its peers as /proc/self/exe: top and pkill would know them as "exe".
   ::prctl(PR_SET_NAME, "muster");
+  if (argc == 2 && argv[1] == node::kPictureWorkerArgument) return node::picture_worker_main();
   try {
     if (sodium_init() < 0) {
       std::cerr << "muster: libsodium cannot be used on this machine\n";

@@ -41,6 +41,9 @@ TEST(CommandLine, AWrongLineNamesTheCommandWhoseHelpItNeeds) {
              "127.0.0.1:7100"},
             "at one port, 7100: choose others\n"},
            {{"backup", "--rate", "-1", "--to", "x"}, "--rate: Value -1 not in range 0 to"},
+           {{"onboard", "users.json"}, "--address is required; see muster onboard --help"},
+           {{"onboard", "-", "--team", "acme"}, "--team: \"acme\" is not a Slack id"},
+           {{"personas", "remove", "U1", "", "--data", "x"}, "the emoji is empty"},
            {{"serve"}, "see muster serve --help\n"},
            {{"demo", "--foo"}, "see muster demo --help\n"},
            {{"peers", "remove", "b"}, "see muster peers remove --help\n"},
@@ -55,8 +58,9 @@ TEST(CommandLine, AWrongLineNamesTheCommandWhoseHelpItNeeds) {
 
 TEST(CommandLine, HelpFitsAHundredColumns) {
   for (const char* command :
-       {"admins", "backup", "bench", "config", "demo", "doctor", "export", "forget", "import",
-        "init", "invite", "join", "peers", "restore", "serve", "slack", "status"}) {
+       {"admins", "backup",   "bench",   "config", "demo",  "doctor",   "export",
+        "forget", "import",   "init",    "invite", "join",  "manifest", "onboard",
+        "peers",  "personas", "restore", "serve",  "slack", "status"}) {
     const Outcome said = say({command, "--help"});
     EXPECT_EQ(said.code, 0);
     std::istringstream lines(said.text);

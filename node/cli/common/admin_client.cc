@@ -54,9 +54,7 @@ void add_admin_options(CLI::App& command, AdminOptions& options) {
 }
 
 void require_peer(const AdminOptions& options) {
-  if (options.data.empty() && options.config.empty() && options.address.empty()) {
-    throw CLI::RequiredError("--data, --config or --address");
-  }
+  if (!options.names_peer()) throw CLI::RequiredError("--data, --config or --address");
 }
 
 crdt::Result<std::string> data_dir_of(const AdminOptions& options) {
@@ -92,7 +90,11 @@ HttpCall AdminClient::call_of(std::string_view method, std::string_view target,
 
 crdt::Result<HttpAnswer> AdminClient::call(std::string_view method, std::string_view target,
                                            const nlohmann::json& body) {
-  auto answer = http_.call(call_of(method, target, body));
+  return send(call_of(method, target, body));
+}
+
+crdt::Result<HttpAnswer> AdminClient::send(const HttpCall& call) {
+  auto answer = http_.call(call);
   failure_ = answer && answer->status == 400 ? kUnusable : kFailed;  // It made no sense.
   if (!answer) {
     return crdt::Error(answer.error().message +
@@ -105,6 +107,16 @@ crdt::Result<HttpAnswer> AdminClient::call(std::string_view method, std::string_
 crdt::Result<nlohmann::json> AdminClient::ask(std::string_view method, std::string_view target,
                                               const nlohmann::json& body) {
   const auto answer = call(method, target, body);
+  if (!answer) return answer.error();
+  return body_in(*answer, address_);
+}
+
+crdt::Result<nlohmann::json> AdminClient::upload(std::string_view target,
+                                                 std::string_view media_type, std::string bytes) {
+  HttpCall call = call_of("POST", target, nullptr);
+  call.headers.emplace_back("Content-Type", media_type);
+  call.body = std::move(bytes);
+  const auto answer = send(call);
   if (!answer) return answer.error();
   return body_in(*answer, address_);
 }

@@ -23,6 +23,10 @@ struct AdminOptions {
   std::string config;   // Its configuration, which names that.
   std::string address;  // "host:port"
   std::string token;    // From --token-file, which is read with the line: before the peer's folder.
+
+  [[nodiscard]] bool names_peer() const {
+    return !data.empty() || !config.empty() || !address.empty();
+  }
 };
 
 // Adds the four options. `options` outlives `command`.
@@ -51,6 +55,10 @@ class AdminClient {
   [[nodiscard]] crdt::Result<nlohmann::json> ask(std::string_view method, std::string_view target,
                                                  const nlohmann::json& body = {});
 
+  // Like ask(), but posts `bytes` instead of JSON.
+  [[nodiscard]] crdt::Result<nlohmann::json> upload(std::string_view target,
+                                                    std::string_view media_type, std::string bytes);
+
   // As ask(), for answers that come in parts (HttpClient::stream).
   [[nodiscard]] crdt::Result<void> stream(std::string_view method, std::string_view target,
                                           const nlohmann::json& body,
@@ -67,6 +75,7 @@ class AdminClient {
 
   [[nodiscard]] HttpCall call_of(std::string_view method, std::string_view target,
                                  const nlohmann::json& body) const;
+  [[nodiscard]] crdt::Result<HttpAnswer> send(const HttpCall& call);
 
   HttpClient http_;
   std::string address_;

@@ -32,7 +32,8 @@ void Progress::show(std::uint64_t done, std::uint64_t total, std::uint64_t bytes
   if (!terminal_ && now < next_) return;
   next_ = now + (terminal_ ? std::chrono::milliseconds(kBarEvery) : kLineEvery);
   const std::uint64_t part = total == 0 ? kPercent : std::min(done * kPercent / total, kPercent);
-  std::string line = doing_ + " " + std::to_string(part) + " %, " + size_text(bytes);
+  std::string line = doing_ + " " + std::to_string(part) + " %";
+  if (bytes > 0) line += ", " + size_text(bytes);
   if (!terminal_) {
     std::cerr << line << "\n";
     return;

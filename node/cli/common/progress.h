@@ -22,7 +22,7 @@ class Progress {
   Progress(const Progress&) = delete;
   Progress& operator=(const Progress&) = delete;
 
-  // `done` of about `total`.
+  // `done` of about `total`. `bytes` is omitted if it is 0.
   void show(std::uint64_t done, std::uint64_t total, std::uint64_t bytes);
 
  private:

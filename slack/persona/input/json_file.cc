@@ -66,6 +66,7 @@ std::string_view syntax_error_cause(std::string_view before, std::string_view re
     return "remove the comma before this bracket";
   }
   if (rest[0] == '/' || rest[0] == '#') return "comments are not allowed";
+  if (rest[0] == '`') return "remove the Markdown backticks";
   if (rest[0] == '\'' || rest.starts_with("\u201C")) return "use straight double quotes";
   if (rest.starts_with("\u00A0")) return "replace this no-break space with a plain space";
   // The library quotes the last token, which may be long or contain a signed URL.

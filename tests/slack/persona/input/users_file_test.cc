@@ -92,6 +92,7 @@ TEST(PersonaUsersFile, SyntaxErrorsGiveLineAndColumn) {
                        {"{\"U1\": {", "line 1, column 9: invalid JSON: the file ends too early"},
                        {"{\"Zo\xEB\": {}}", "line 1, column 5: not UTF-8"},
                        {std::string("{}\0{", 4), "line 1, column 3"},
+                       {"```json\n{}\n```", "Markdown"},
                        {"1e999", "too large"},
                        {" \n", "empty"}});
 }

@@ -1,0 +1,87 @@
+#include "node/cli/app/manifest.h"
+
+#include <algorithm>
+#include <iostream>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "node/cli/app/parsed_option.h"
+#include "node/config/base_url.h"
+#include "slack/app_manifest.h"
+#include "slack/persona/input/typed_text.h"
+#include "slack/text/ascii.h"
+#include "slack/text/utf8.h"
+
+namespace node::cli {
+namespace {
+
+// From Slack's manifest schema.
+constexpr std::size_t kAppNameCharsMax = 35;
+constexpr std::size_t kSlashCommandCharsMax = 32;
+
+// Normalizes like slack.public_url, because Slack compares the two redirect URLs.
+crdt::Result<std::string> parse_app_url(std::string_view text) {
+  const auto url = parse_base_url(text);
+  if (!url) return url.error();
+  if (!url->secure) return crdt::Error("the URL must use https:// unless the host is loopback");
+  return {boost::system::in_place_value, url->text};
+}
+
+crdt::Result<std::string> parse_app_name(std::string_view text) {
+  const std::size_t length = slack::utf8_length(slack::persona::trim_typed(text));
+  if (length > 0 && length <= kAppNameCharsMax) return slack::persona::parse_display_name(text);
+  return crdt::Error("the name must have 1 to " + std::to_string(kAppNameCharsMax) + " characters");
+}
+
+crdt::Result<std::string> parse_slash_name(std::string_view text) {
+  text = slack::persona::trim_typed(text);
+  if (text.starts_with('/')) text.remove_prefix(1);
+  const bool plain = std::all_of(text.begin(), text.end(), [](char c) {
+    return slack::is_letter(c) || slack::is_digit(c) || c == '-' || c == '_';
+  });
+  if (!plain || text.empty() || text.size() >= kSlashCommandCharsMax) {
+    return crdt::Error("a command is a slash and 1 to " +
+                       std::to_string(kSlashCommandCharsMax - 1) +
+                       " letters, digits, hyphens or underscores");
+  }
+  return {boost::system::in_place_value, std::string("/").append(slack::to_lower(text))};
+}
+
+int print_manifest(const slack::AppManifestOptions& options) {
+  const nlohmann::json manifest = slack::app_manifest(options);
+  std::set<std::string> commands;
+  for (const nlohmann::json& command : manifest.at("features").at("slash_commands")) {
+    if (commands.insert(command.value("command", "")).second) continue;
+    return failed(crdt::Error("another feature already uses " + options.incident_command),
+                  kUnusable);
+  }
+  std::cout << manifest.dump(2) << "\n";
+  return kDone;
+}
+
+}  // namespace
+
+void add_manifest(CLI::App& app, Action& action) {
+  auto options = std::make_shared<slack::AppManifestOptions>();
+  CLI::App* command = app.add_subcommand("manifest", "print the Slack app manifest as JSON");
+  add_parsed_option(*command, "--url", options->public_url, parse_app_url,
+                    "the cluster's public https:// URL, as in slack.public_url")
+      ->required();
+  add_parsed_option(*command, "--name", options->name, parse_app_name,
+                    "the app's name; default: " + options->name);
+  add_parsed_option(*command, "--incident-command", options->incident_command, parse_slash_name,
+                    "the slash command for incidents; default: " + options->incident_command);
+  command->add_flag("--token-rotation", options->token_rotation,
+                    "use expiring tokens; needs OAuth");
+  command->add_flag("--organization", options->organization,
+                    "allow installation across an Enterprise Grid organization");
+  command->add_flag("--json")->description("no effect: the output is always JSON");
+  command->footer(
+      "Paste the output at https://api.slack.com/apps under Create New App, From a manifest.\n"
+      "\nExample:\n  muster manifest --url https://muster.example.com");
+  command->callback(
+      [options, &action] { action = [options] { return print_manifest(*options); }; });
+}
+
+}  // namespace node::cli

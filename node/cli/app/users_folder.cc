@@ -1,0 +1,119 @@
+#include "node/cli/app/users_folder.h"
+
+#include <algorithm>
+#include <array>
+#include <iostream>
+#include <vector>
+
+#include "node/cli/app/persona_client.h"
+#include "node/os/named_file.h"
+#include "slack/feature/picture.h"
+#include "slack/text/ascii.h"
+
+namespace node::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+crdt::Result<std::string> read_bounded(std::istream& in, const std::string& name,
+                                       std::size_t bytes_max) {
+  std::string bytes;
+  std::array<char, 64 << 10> block{};
+  while (in && bytes.size() <= bytes_max) {
+    in.read(block.data(), block.size());
+    bytes.append(block.data(), static_cast<std::size_t>(in.gcount()));
+  }
+  if (in.bad()) return crdt::Error("cannot read " + name);
+  if (bytes.size() <= bytes_max) return {boost::system::in_place_value, std::move(bytes)};
+  return crdt::Error(name + " is larger than " + std::to_string(bytes_max / 1'000'000) + " MB");
+}
+
+crdt::Result<std::string> read_bounded(const std::string& path, std::size_t bytes_max) {
+  const auto file = open_to_read(path);
+  if (!file) return file.error();
+  return read_bounded(*file->in, path, bytes_max);
+}
+
+// Returns the path of an s3:// link or of an AWS URL, and an empty string for other URLs.
+std::string s3_link_path(std::string_view url) {
+  const bool native = url.starts_with("s3://");
+  if (!native) url = url.substr(0, url.find_first_of("?#"));
+  const std::size_t slash = url.find('/', url.find("://") + 3);
+  if (slash == std::string_view::npos) return {};
+  if (!native && !url.substr(0, slash).ends_with(".amazonaws.com")) return {};
+  return std::string(url.substr(slash + 1));
+}
+
+// The folder may be a copy of any prefix of the bucket, so leading parts of the key are optional.
+// The file's own folder is not: different users may have files of the same name.
+std::vector<fs::path> copies_of_object(std::string key) {
+  std::vector<fs::path> paths;
+  while (!key.empty()) {
+    paths.push_back(fs::path(key).relative_path());
+    if (std::count(key.begin(), key.end(), '/') < 2) break;
+    key.erase(0, key.find('/') + 1);
+  }
+  return paths;
+}
+
+std::string first_picture_file(const fs::path& folder, const std::vector<fs::path>& candidates) {
+  for (const fs::path& candidate : candidates) {
+    for (const char* extension :
+         {"", ".png", ".jpg", ".jpeg", ".gif", ".webp", ".PNG", ".JPG", ".JPEG", ".GIF", ".WEBP"}) {
+      std::string path = (folder / candidate).string().append(extension);
+      std::error_code error;
+      // Reading an inaccessible file reports the real cause.
+      if (fs::is_regular_file(path, error) || error == std::errc::permission_denied) return path;
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+crdt::Result<UsersFolder> read_users_folder(const std::string& source) {
+  const bool piped = source == "-";
+  fs::path path = source;
+  if (std::error_code ignored; !piped && fs::is_directory(path, ignored)) path /= kUsersFileName;
+  const std::string name = piped ? "standard input" : path.string();
+  const auto text = piped ? read_bounded(std::cin, name, kUsersFileBytesMax)
+                          : read_bounded(name, kUsersFileBytesMax);
+  if (!text) return text.error();
+  auto file = slack::persona::parse_users_file(*text, slack::persona::Sources::kFiles);
+  if (!file) return crdt::Error(name + ": " + file.error().message);
+  return UsersFolder{std::move(*file), path.parent_path()};
+}
+
+crdt::Result<std::string> find_picture_file(const fs::path& folder, const std::string& user,
+                                            const std::string& picture) {
+  std::string found;
+  if (!slack::persona::parse_picture_source(picture, slack::persona::Sources::kOperator)) {
+    std::string name = picture;
+    std::replace(name.begin(), name.end(), '\\', '/');
+    found = first_picture_file(
+        folder, {fs::path(user) / name, fs::path(slack::to_lower(user)) / name, name});
+    if (found.empty()) {
+      return crdt::Error("no file \"" + picture + "\" in " + (folder / user).string() + " or " +
+                         (folder.empty() ? "the current folder" : folder.string()));
+    }
+  } else if (picture.find("://") != std::string::npos) {
+    found = first_picture_file(folder, copies_of_object(s3_link_path(picture)));
+  }
+  return {boost::system::in_place_value, std::move(found)};
+}
+
+crdt::Result<std::string> read_picture_file(const std::string& path) {
+  return read_bounded(path, slack::kPictureInputBytesMax);
+}
+
+std::string picture_file_name(std::string_view bytes) {
+  const std::string hash = stored_picture_name(bytes);
+  auto digit = hash.begin() + slack::persona::kStoredScheme.size();
+  std::string name = "xxxxxxxx-xxxx-8xxx-8xxx-xxxxxxxxxxxx";  // Version 8: a custom UUID.
+  for (char& c : name) {
+    if (c == 'x') c = *digit++;
+  }
+  return name + (slack::picture_media_type(bytes) == "image/png" ? ".png" : ".jpg");
+}
+
+}  // namespace node::cli

@@ -1,0 +1,38 @@
+#!/bin/sh
+# Checks the output of `$1 manifest` against the Manifest type of Slack's Node SDK, which lists the
+# valid fields, scopes and events. Packages are installed once into $2. Exit code 77 means skipped.
+set -eu
+
+muster=$1
+folder=$2
+packages="@slack/web-api@8.2.0 typescript@5.6.3"
+
+mkdir -p "$folder"
+if ! grep -qsxF "$packages" "$folder/installed"; then
+  echo '{"private": true}' >"$folder/package.json"
+  if ! echo "$packages" |
+    xargs npm install --prefix "$folder" --no-audit --no-fund --ignore-scripts --loglevel=error; then
+    echo "skipped: npm cannot install Slack's manifest types"
+    exit 77
+  fi
+  echo "$packages" >"$folder/installed"
+fi
+
+plain=$("$muster" manifest --url https://muster.example.com)
+full=$("$muster" manifest --url https://example.com/muster --name "Ops bot" \
+  --incident-command /incident --token-rotation --organization)
+
+# The last manifest has an unknown scope. The compiler fails unless it finds that error.
+cat >"$folder/manifest.ts" <<END
+import type { Manifest } from './node_modules/@slack/web-api/dist/types/request/manifest';
+const plain: Manifest = $plain;
+const full: Manifest = $full;
+// @ts-expect-error
+const broken: Manifest = $(printf %s "$plain" | sed 's/chat:write/chat:wirte/' | tr -d '\n');
+END
+cat >"$folder/tsconfig.json" <<END
+{"files": ["manifest.ts"],
+ "compilerOptions": {"strict": true, "noEmit": true, "types": [], "lib": ["es5"]}}
+END
+"$folder/node_modules/.bin/tsc" --project "$folder"
+echo "both manifests match Slack's types"
