@@ -1,5 +1,6 @@
 #include "node/net/curl_multi.h"
 
+#include <netdb.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -21,8 +22,11 @@ struct CurlMulti::Watch {
   int waiting = 0;  // The bits that have a pending async_wait.
 };
 
-CurlMulti::CurlMulti(boost::asio::io_context& io, std::size_t pool_size, OnDone on_done)
-    : on_done_(std::move(on_done)), timer_(io.get_executor()) {
+CurlMulti::CurlMulti(boost::asio::io_context& io, std::size_t pool_size, MayConnect may_connect,
+                     OnDone on_done)
+    : may_connect_(std::move(may_connect)),
+      on_done_(std::move(on_done)),
+      timer_(io.get_executor()) {
   static const CURLcode kInitialized = curl_global_init(CURL_GLOBAL_DEFAULT);
   CHECK(kInitialized == CURLE_OK);
   multi_ = curl_multi_init();
@@ -37,8 +41,9 @@ CurlMulti::CurlMulti(boost::asio::io_context& io, std::size_t pool_size, OnDone 
 CurlMulti::~CurlMulti() { curl_multi_cleanup(multi_); }
 
 void CurlMulti::add(CURL* easy) {
+  attempts_[easy] = {this};
   set_curl_option(easy, CURLOPT_OPENSOCKETFUNCTION, &open_socket);
-  set_curl_option(easy, CURLOPT_OPENSOCKETDATA, this);
+  set_curl_option(easy, CURLOPT_OPENSOCKETDATA, &attempts_[easy]);
   set_curl_option(easy, CURLOPT_CLOSESOCKETFUNCTION, &close_socket);
   set_curl_option(easy, CURLOPT_CLOSESOCKETDATA, this);
   set_curl_option(easy, CURLOPT_NOSIGNAL, 1L);
@@ -47,11 +52,31 @@ void CurlMulti::add(CURL* easy) {
   CHECK(curl_multi_add_handle(multi_, easy) == CURLM_OK);
 }
 
-void CurlMulti::remove(CURL* easy) { CHECK(curl_multi_remove_handle(multi_, easy) == CURLM_OK); }
+void CurlMulti::remove(CURL* easy) {
+  CHECK(curl_multi_remove_handle(multi_, easy) == CURLM_OK);
+  attempts_.erase(easy);
+}
 
-curl_socket_t CurlMulti::open_socket(void* self, curlsocktype, curl_sockaddr* address) {
+bool CurlMulti::forbidden(CURL* easy) const {
+  const Attempts& attempts = attempts_.at(easy);
+  return attempts.refused && !attempts.approved;
+}
+
+curl_socket_t CurlMulti::open_socket(void* data, curlsocktype, curl_sockaddr* address) {
+  auto& attempts = *static_cast<Attempts*>(data);
+  CurlMulti& multi = *attempts.multi;
+  if (multi.may_connect_) {
+    std::array<char, NI_MAXHOST> text{};
+    const int error = ::getnameinfo(&address->addr, address->addrlen, text.data(), text.size(),
+                                    nullptr, 0, NI_NUMERICHOST);
+    if (error != 0 || !multi.may_connect_(text.data())) {
+      attempts.refused = true;
+      return CURL_SOCKET_BAD;
+    }
+  }
+  attempts.approved = true;
   const int socket = ::socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
-  if (socket >= 0) static_cast<CurlMulti*>(self)->connections_.insert(socket);
+  if (socket >= 0) multi.connections_.insert(socket);
   return socket;
 }
 

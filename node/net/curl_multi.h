@@ -10,6 +10,7 @@
 #include <map>
 #include <memory>
 #include <set>
+#include <string>
 
 #include "crdt/base/check.h"
 #include "node/net/tcp.h"
@@ -20,8 +21,11 @@ class CurlMulti {
  public:
   // Called from the loop, outside libcurl, when a transfer ends. It must remove() the transfer.
   using OnDone = std::function<void(CURL* easy, CURLcode code)>;
+  // Approves an IP address. An empty function approves all.
+  using MayConnect = std::function<bool(const std::string& address)>;
 
-  CurlMulti(boost::asio::io_context& io, std::size_t pool_size, OnDone on_done);
+  CurlMulti(boost::asio::io_context& io, std::size_t pool_size, MayConnect may_connect,
+            OnDone on_done);
   // REQUIRES: every transfer was removed, and the loop does not run again.
   ~CurlMulti();
 
@@ -32,10 +36,20 @@ class CurlMulti {
   // Closes the connection of an unfinished transfer, so a late response cannot reach another one.
   void remove(CURL* easy);
 
+  // Whether MayConnect refused every address that this transfer tried.
+  [[nodiscard]] bool forbidden(CURL* easy) const;
+
  private:
   struct Watch;
 
-  static curl_socket_t open_socket(void* self, curlsocktype, curl_sockaddr* address);
+  // The connection attempts of one transfer.
+  struct Attempts {
+    CurlMulti* multi = nullptr;
+    bool approved = false;
+    bool refused = false;
+  };
+
+  static curl_socket_t open_socket(void* data, curlsocktype, curl_sockaddr* address);
   static int close_socket(void* self, curl_socket_t socket);
   static int watch_socket(CURL*, curl_socket_t socket, int events, void* self, void*);
   static int set_timer(CURLM*, long delay_ms, void* self);
@@ -44,7 +58,9 @@ class CurlMulti {
   void advance(curl_socket_t socket, int events);
   void retire_stale_connections();
 
+  const MayConnect may_connect_;
   const OnDone on_done_;
+  std::map<CURL*, Attempts> attempts_;
   Timer timer_;
   std::set<curl_socket_t> connections_;                      // Both active and idle.
   std::map<curl_socket_t, std::shared_ptr<Watch>> watches_;  // The sockets libcurl waits on.

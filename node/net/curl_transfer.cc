@@ -14,7 +14,6 @@ namespace {
 
 using Failure = WebFailure::Kind;
 
-constexpr const char* kBodyTooLong = "the response is too long";
 constexpr const char* kHeadersTooLong = "the server sent headers without an end";
 
 std::string_view strip_space(std::string_view text) {
@@ -50,7 +49,7 @@ CurlTransfer::CurlTransfer(const WebRequest& request, const std::string& proxy,
   set_curl_option(easy_, CURLOPT_HEADERDATA, this);
   set_curl_option(easy_, CURLOPT_WRITEFUNCTION, &on_body);
   set_curl_option(easy_, CURLOPT_WRITEDATA, this);
-  if (!request.on_data && request.method != "HEAD") {
+  if ((!request.on_data || request.bounded_stream) && request.method != "HEAD") {
     // Rejects an excessive Content-Length without waiting for the body.
     const auto limit = std::min<std::size_t>(request.response_bytes_max, PTRDIFF_MAX);
     set_curl_option(easy_, CURLOPT_MAXFILESIZE_LARGE, static_cast<curl_off_t>(limit));
@@ -94,10 +93,19 @@ void CurlTransfer::set_headers() {
     add(std::string(name).append(value.empty() ? ";" : ": ").append(value));
   }
   if (!request_.bearer_token.empty()) add("Authorization: Bearer " + request_.bearer_token);
-  add("Expect:");
-  if (request_.form.empty()) add("Content-Type:");
+  if (request_.aws_sigv4.empty()) {  // libcurl 7.88 would sign the removed headers.
+    add("Expect:");
+    if (request_.form.empty()) add("Content-Type:");
+  }
   set_curl_option(easy_, CURLOPT_HTTPHEADER, headers_);
   set_curl_option(easy_, CURLOPT_USERAGENT, "muster");
+  if (!request_.user.empty()) {
+    set_curl_option(easy_, CURLOPT_USERNAME, request_.user.c_str());
+    set_curl_option(easy_, CURLOPT_PASSWORD, request_.password.c_str());
+  }
+  if (!request_.aws_sigv4.empty()) {
+    set_curl_option(easy_, CURLOPT_AWS_SIGV4, request_.aws_sigv4.c_str());
+  }
 }
 
 void CurlTransfer::set_body() {
@@ -163,11 +171,13 @@ void CurlTransfer::take_header(std::string_view line) {
 }
 
 void CurlTransfer::take_body(std::string_view piece) {
-  if (request_.on_data && answer_.status == 200) {
+  const bool streamed = request_.on_data && answer_.status == 200;
+  body_bytes_ += piece.size();
+  if (body_bytes_ > request_.response_bytes_max && (!streamed || request_.bounded_stream)) {
+    aborted_ = {Failure::kBadResponse, kResponseTooLong};
+  } else if (streamed) {
     if (!request_.on_data(piece)) aborted_ = {Failure::kCancelled, "the download was cancelled"};
-  } else if (piece.size() > request_.response_bytes_max - answer_.body.size()) {
-    aborted_ = {Failure::kBadResponse, kBodyTooLong};
-  } else {
+  } else if (!request_.bounded_stream) {
     answer_.body.append(piece);
   }
 }
@@ -205,7 +215,7 @@ WebFailure CurlTransfer::failure_before_send(CURLcode code) const {
 WebFailure CurlTransfer::failure_after_send(CURLcode code) const {
   switch (code) {
     case CURLE_FILESIZE_EXCEEDED:
-      return {Failure::kBadResponse, kBodyTooLong};
+      return {Failure::kBadResponse, kResponseTooLong};
     case CURLE_OUT_OF_MEMORY:  // How libcurl 7.88 reports a header line above its own limit.
       return {Failure::kBadResponse, kHeadersTooLong};
     case CURLE_UNSUPPORTED_PROTOCOL:

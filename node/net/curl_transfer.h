@@ -52,6 +52,7 @@ class CurlTransfer {
   bool sent_ = false;         // The request may have reached the server.
   std::string proxy_status_;  // The status line of the proxy's response to CONNECT.
   std::size_t header_bytes_ = 0;
+  std::size_t body_bytes_ = 0;
   HttpAnswer answer_;                  // The status is 0 until the headers are complete.
   std::optional<WebFailure> aborted_;  // The reason a callback stopped the transfer.
 };

@@ -19,6 +19,13 @@ constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
 constexpr std::string_view kGiveUp =
     "{\"error\":\"the peer had to start over before it could answer; please try again\"}";
 
+// The query of an OAuth callback contains the authorization code.
+std::string logged_request_line(const HttpRequest& request) {
+  const std::string path = request.target.substr(0, request.target.find('?'));
+  const bool secret = path.find("/slack/oauth") != std::string::npos;
+  return request.method + " " + (secret ? path : request.target);
+}
+
 }  // namespace
 
 HttpConnection::HttpConnection(HttpHost& host, std::size_t body_bytes_max, BodyTrust trust,
@@ -112,7 +119,7 @@ void HttpConnection::begin_exchange() {
   request.exchange = exchange_ = host_.intake().next_exchange();
   request.uuid = uuid_ = host_.intake().next_uuid();
   request.listener = host_.listener();
-  if (host_.logs_requests()) line_ = request.method + " " + request.target;
+  if (host_.logs_requests()) line_ = logged_request_line(request);
   stage_ = Stage::kExchange;
   deadline_ = 0;
   began_ = host_.tick();
@@ -149,6 +156,7 @@ void HttpConnection::reply(HttpReply&& reply) {
   const bool streams = reply.streamed && !is_head_;
   if (reply.streamed) keep_alive_ = keep_alive_ && may_stream_;
   HttpHead head = head_of(reply.status, reply.content_type);
+  head.extra = std::move(reply.headers);
   chunked_ = head.chunked = streams && may_stream_;
   if (!reply.streamed) head.length = reply.body.size();
   append_head(out_, head);

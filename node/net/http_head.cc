@@ -22,6 +22,8 @@ std::string_view reason_of(int status) {
       return "Accepted";
     case 204:
       return "No Content";
+    case 302:
+      return "Found";
     case 304:
       return "Not Modified";
     case 400:
@@ -42,12 +44,16 @@ std::string_view reason_of(int status) {
       return "Content Too Large";
     case 415:
       return "Unsupported Media Type";
+    case 422:
+      return "Unprocessable Content";
     case 429:
       return "Too Many Requests";
     case 431:
       return "Request Header Fields Too Large";
     case 500:
       return "Internal Server Error";
+    case 502:
+      return "Bad Gateway";
     case 503:
       return "Service Unavailable";
     case 504:
@@ -83,6 +89,9 @@ void append_head(std::string& out, const HttpHead& head) {
   out += head.date;
   // Answers show what is true now, and to one person.
   out += "\r\nCache-Control: no-store";
+  for (const auto& [name, value] : head.extra) {
+    if (is_safe_header(name, value)) out.append("\r\n").append(name).append(": ").append(value);
+  }
   if (!head.connection.empty()) {
     out += "\r\nConnection: ";
     out += head.connection;

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "node/core/event.h"
+#include "node/net/web_request.h"
 
 namespace node {
 
@@ -19,6 +20,7 @@ struct HttpHead {
   bool chunked = false;
   bool wants_token = false;     // Says so, as a 401 must.
   std::string_view connection;  // "close", "keep-alive" (asked for by HTTP/1.0), or none.
+  HttpHeaders extra;            // Those that fail is_safe_header() are omitted.
 };
 
 void append_head(std::string& out, const HttpHead& head);

@@ -1,5 +1,6 @@
 #include "node/net/http_parser.h"
 
+#include <algorithm>
 #include <boost/asio/buffer.hpp>
 #include <boost/beast/core/string.hpp>
 #include <boost/beast/http/basic_parser.hpp>
@@ -8,6 +9,7 @@
 #include <utility>
 
 #include "crdt/base/check.h"
+#include "crdt/base/number_in.h"
 
 namespace node {
 namespace {
@@ -46,7 +48,10 @@ class Sink final : public http::basic_parser<true> {
       request.content_type = value;
     } else if (field == http::field::authorization) {
       request.authorization = value;
-      if (trust_.knows && trust_.knows(value)) body_limit(trust_.bytes_max);
+      raise_body_limit();
+    } else if (field == http::field::cookie && !is_header_done()) {
+      if (!request.cookie.empty()) request.cookie += "; ";
+      request.cookie.append(value.data(), value.size());
     } else if (field == http::field::expect) {
       expects_continue = iequals(value, "100-continue");
     } else if (field == http::field::unknown && name.size() > 8 && (name[0] | 0x20) == 'x') {
@@ -54,9 +59,20 @@ class Sink final : public http::basic_parser<true> {
         keep(request.signatures, value);
       } else if (iequals(name, "X-Slack-Request-Timestamp")) {
         keep(request.timestamps, value);
+      } else if (iequals(name, "X-Slack-Retry-Num")) {
+        request.retry = crdt::number_in<std::uint64_t>(value).value_or(0) > 0;
       } else if (iequals(name, "X-Muster-Balanced")) {
         request.balanced = true;
       }
+    }
+  }
+
+  void raise_body_limit() {
+    const std::string path = request.target.substr(0, request.target.find('?'));
+    if (trust_.knows && trust_.knows(request.authorization)) {
+      body_limit(trust_.bytes_max);
+    } else if (std::ranges::count(trust_.upload_paths, path) > 0) {
+      body_limit(trust_.upload_bytes_max);
     }
   }
 

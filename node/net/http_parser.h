@@ -13,7 +13,9 @@
 #include <cstddef>
 #include <functional>
 #include <memory>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "node/core/event.h"
 
@@ -23,6 +25,9 @@ namespace node {
 struct BodyTrust {
   std::function<bool(std::string_view authorization)> knows;  // Empty: nobody.
   std::size_t bytes_max = 0;
+  // On these paths, a request with any Authorization header may have a body of `upload_bytes_max`.
+  std::vector<std::string> upload_paths{};
+  std::size_t upload_bytes_max = 1 << 20;
 };
 
 class HttpParser {

@@ -14,7 +14,7 @@ namespace node {
 struct SlackApiConfig {
   std::string url = "https://slack.com/api/";
   std::string proxy;  // "host:port", where this network has no other way out; empty: none.
-  std::string token;  // Of the app's bot user, "xoxb-...". Empty: this peer never calls Slack.
+  std::string token;  // Of the app's bot user, "xoxb-...". Empty if none is configured.
   std::string lacks;  // Why there is no token where one was to be; a sentence.
 };
 

@@ -1,11 +1,15 @@
 #include "node/net/slack_client.h"
 
+#include <curl/curl.h>
+
 #include <algorithm>
+#include <boost/asio/post.hpp>
 #include <cstdint>
 #include <utility>
 
 #include "crdt/base/number_in.h"
 #include "node/net/host_port.h"
+#include "slack/feature/picture.h"
 #include "slack/outbound/api_body.h"
 
 namespace node {
@@ -17,6 +21,17 @@ std::chrono::seconds retry_after_of(const HttpAnswer& answer) {
   return std::chrono::seconds(std::clamp<std::int64_t>(seconds.value_or(0), 0, kDaySeconds));
 }
 
+crdt::WallTime response_date(const HttpAnswer& answer) {
+  constexpr std::int64_t kYear10000 = 253'402'300'800;  // Far below what WallTime can hold.
+  const std::int64_t seconds = curl_getdate(std::string(answer.header("date")).c_str(), nullptr);
+  return crdt::WallTime(std::chrono::seconds(seconds > 0 && seconds < kYear10000 ? seconds : 0));
+}
+
+FormPart image_part(std::string image) {
+  const std::string type(slack::picture_media_type(image));
+  return {"image", std::move(image), type == "image/png" ? "photo.png" : "photo.jpg", type};
+}
+
 }  // namespace
 
 crdt::Result<std::unique_ptr<SlackClient>> SlackClient::open(boost::asio::io_context& io,
@@ -24,7 +39,9 @@ crdt::Result<std::unique_ptr<SlackClient>> SlackClient::open(boost::asio::io_con
                                                              OnAnswer on_answer) {
   const auto url = parse_api_url(options.api.url);
   if (!url) return url.error();
-  if (const auto valid = check_token(options.api.token); !valid) return valid.error();
+  if (!options.api.token.empty()) {
+    if (const auto valid = check_token(options.api.token); !valid) return valid.error();
+  }
   const auto trust = url->tls ? TlsTrust::load(options.ca_file) : TlsTrust();
   if (!trust) return trust.error();
   return std::unique_ptr<SlackClient>(
@@ -33,7 +50,8 @@ crdt::Result<std::unique_ptr<SlackClient>> SlackClient::open(boost::asio::io_con
 
 SlackClient::SlackClient(boost::asio::io_context& io, const Options& options, const ApiUrl& url,
                          const TlsTrust& trust, OnAnswer on_answer)
-    : base_url_((url.tls ? "https://" : "http://") + to_string(HostPort{url.host, url.port}) +
+    : io_(io),
+      base_url_((url.tls ? "https://" : "http://") + to_string(HostPort{url.host, url.port}) +
                 url.path),
       token_(options.api.token),
       timeout_(options.timeout),
@@ -41,18 +59,34 @@ SlackClient::SlackClient(boost::asio::io_context& io, const Options& options, co
       web_(io, {trust, options.api.proxy, kConnectionsMax, kWaitingMax}) {}
 
 void SlackClient::call(ApiCall call) {
-  slack::ApiBody body = slack::api_body(call.method, call.body);
   WebRequest request;
   request.method = "POST";
   request.url = base_url_ + std::string(call.method);
-  request.headers.emplace_back("Content-Type", body.content_type);
-  request.bearer_token = call.token.empty() ? token_ : call.token;
-  request.body = std::move(body.bytes);
+  if (!call.method.starts_with("oauth.")) {  // These carry the client secret in their body.
+    request.bearer_token = call.token.empty() ? token_ : call.token;
+    if (request.bearer_token.empty()) {
+      return boost::asio::post(io_, [this, id = call.call] {
+        on_answer_({.call = id, .status = 200, .body = R"({"ok":false,"error":"not_authed"})"}, {});
+      });
+    }
+  }
+  if (call.image.empty()) {
+    slack::ApiBody body = slack::api_body(call.method, std::move(call.body));
+    request.headers.emplace_back("Content-Type", body.content_type);
+    request.body = std::move(body.bytes);
+  } else {
+    request.form.push_back(image_part(std::move(call.image)));
+  }
   request.timeout = timeout_;
   web_.send(std::move(request), [this, id = call.call](WebResult result) {
     if (!result)
       return on_answer_({.call = id, .unsent = result.error().unsent()}, result.error().message);
-    on_answer_({id, result->status, retry_after_of(*result), std::move(result->body)}, {});
+    on_answer_({.call = id,
+                .status = result->status,
+                .retry_after = retry_after_of(*result),
+                .body = std::move(result->body),
+                .date = response_date(*result)},
+               {});
   });
 }
 

@@ -22,7 +22,7 @@ namespace node {
 
 class SlackClient {
  public:
-  static constexpr std::size_t kConnectionsMax = 4;  // Slack allows some calls a second.
+  static constexpr std::size_t kConnectionsMax = 8;  // Photo uploads leave room for other calls.
   static constexpr std::size_t kWaitingMax = 1'024;
 
   struct Options {
@@ -40,6 +40,7 @@ class SlackClient {
   SlackClient(const SlackClient&) = delete;
   SlackClient& operator=(const SlackClient&) = delete;
 
+  // A call that needs a token and has none is answered with Slack's error "not_authed".
   void call(ApiCall call);
 
   // The number of active and queued calls.
@@ -49,6 +50,7 @@ class SlackClient {
   SlackClient(boost::asio::io_context& io, const Options& options, const ApiUrl& url,
               const TlsTrust& trust, OnAnswer on_answer);
 
+  boost::asio::io_context& io_;
   const std::string base_url_;  // Ends with a slash.
   const std::string token_;
   const std::chrono::milliseconds timeout_;

@@ -16,8 +16,11 @@ class WebClient::Impl {
   Impl(boost::asio::io_context& io, Options options)
       : io_(io),
         options_(std::move(options)),
-        multi_(io, options_.active_max, [this](CURL* easy, CURLcode code) {
+        multi_(io, options_.active_max, options_.may_connect, [this](CURL* easy, CURLcode code) {
           const CallId id = active_.at(easy);
+          if (multi_.forbidden(easy)) {
+            return complete(id, WebFailure{WebFailure::Kind::kForbidden, "forbidden address"});
+          }
           complete(id, calls_.at(id).transfer->finish(code));
         }) {}
 
@@ -34,7 +37,7 @@ class WebClient::Impl {
                     std::move(on_result));
     }
     const CallId id = ++last_submitted_;
-    if (request.on_data) {
+    if (request.on_data && !request.bounded_stream) {
       request.on_data = [this, id, on_data = std::move(request.on_data)](std::string_view piece) {
         const bool proceed = on_data(piece);
         restart_timeout(id);

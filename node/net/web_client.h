@@ -27,6 +27,9 @@ class WebClient {
     std::string proxy;  // "host:port" of an HTTP proxy that supports CONNECT; empty for none.
     std::size_t active_max = 4;      // Concurrent requests, and the size of the connection pool.
     std::size_t queued_max = 1'024;  // Requests that may wait for a free slot.
+    // If set, approves each IP address before a connection to it is attempted. With a proxy, that
+    // is the address of the proxy.
+    std::function<bool(const std::string& address)> may_connect{};
   };
   using OnResult = std::function<void(WebResult result)>;
 

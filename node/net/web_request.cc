@@ -25,6 +25,10 @@ bool is_framing_header(const std::string& name) {
 
 }  // namespace
 
+bool is_safe_header(const std::string& name, std::string_view value) {
+  return is_http_token(name) && !is_framing_header(name) && !has_control(value);
+}
+
 crdt::Result<void> validate(const WebRequest& request) {
   if (!is_http_token(request.method)) return crdt::Error("invalid method");
   if (!request.url.starts_with("http://") && !request.url.starts_with("https://")) {
@@ -32,10 +36,12 @@ crdt::Result<void> validate(const WebRequest& request) {
   }
   if (has_control(request.url)) return crdt::Error("invalid URL");
   if (has_control(request.bearer_token)) return crdt::Error("invalid token");
+  if (has_control(request.aws_sigv4) || has_control(request.user) ||
+      has_control(request.password)) {
+    return crdt::Error("invalid credentials");
+  }
   for (const auto& [name, value] : request.headers) {
-    if (!is_http_token(name) || is_framing_header(name) || has_control(value)) {
-      return crdt::Error("invalid header");
-    }
+    if (!is_safe_header(name, value)) return crdt::Error("invalid header");
   }
   if (!request.form.empty() && !request.body.empty()) {
     return crdt::Error("a request cannot have both a body and a form");

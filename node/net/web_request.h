@@ -15,6 +15,7 @@
 namespace node {
 
 inline constexpr std::size_t kResponseHeaderBytesMax = 64 << 10;  // A common server limit.
+inline constexpr const char* kResponseTooLong = "the response is too long";
 
 using HttpHeaders = std::vector<std::pair<std::string, std::string>>;
 
@@ -46,7 +47,19 @@ struct WebRequest {
   // size. Each piece restarts the timeout. Returns false to cancel. Must not throw or use the
   // client.
   std::function<bool(std::string_view piece)> on_data;
+  // With `on_data`: applies `timeout` and `response_bytes_max` to the whole response, and discards
+  // the body of any status but 200.
+  bool bounded_stream = false;
+
+  // If not empty, signs the request with AWS Signature Version 4: "aws:amz:REGION:SERVICE".
+  std::string aws_sigv4{};
+  // The access key and its secret. Without `aws_sigv4`, credentials for Basic authentication.
+  std::string user{};
+  std::string password{};
 };
+
+// Whether a header can be sent without injecting another or changing the framing of the message.
+[[nodiscard]] bool is_safe_header(const std::string& name, std::string_view value);
 
 // Rejects requests that would inject headers, break message framing or use another protocol. The
 // error does not quote the request.
@@ -66,6 +79,7 @@ struct WebFailure {
     // The request was not sent.
     kInvalid,
     kQueueFull,
+    kForbidden,  // WebClient::Options::may_connect refused every address of the host.
     kUnreachable,
     // The server may have processed the request.
     kTimeout,
@@ -77,6 +91,8 @@ struct WebFailure {
   std::string message;  // Never contains the request's path, headers, token or body.
 
   [[nodiscard]] bool unsent() const { return kind <= Kind::kUnreachable; }
+  // Whether the body exceeded WebRequest::response_bytes_max.
+  [[nodiscard]] bool too_long() const { return message.ends_with(kResponseTooLong); }
 };
 
 using WebResult = boost::system::result<HttpAnswer, WebFailure>;

@@ -68,6 +68,33 @@ TEST(HttpParser, KeepsNoMoreThanTwoOfARepeatedHeader) {
   EXPECT_EQ(parser.take().signatures, (std::vector<std::string>{"v0=0", "v0=1"}));
 }
 
+TEST(HttpParser, ReadsCookiesAndTheRetryNumber) {
+  const auto parse = [](const std::string& headers) {
+    HttpParser parser(0);
+    std::size_t taken = 0;
+    parser.put("GET / HTTP/1.1\r\n" + headers + "\r\n\r\n", taken);
+    return parser.take();
+  };
+  EXPECT_EQ(parse("Cookie: a=1; b=2\r\ncookie: c=3").cookie, "a=1; b=2; c=3");
+  EXPECT_TRUE(parse("x-slack-retry-num: 2").retry);
+  EXPECT_FALSE(parse("X-Slack-Retry-Num: 0").retry);
+  EXPECT_FALSE(parse("X-Slack-Retry-Num: soon").retry);
+}
+
+TEST(HttpParser, AcceptsALongerBodyOnUploadPathsWithAnyToken) {
+  const auto accepts = [](const std::string& target, const std::string& header, int length) {
+    HttpParser parser(10, {.upload_paths = {"/onboard"}, .upload_bytes_max = 100});
+    const std::string head = "POST " + target +
+                             " HTTP/1.1\r\nContent-Length: " + std::to_string(length) + "\r\n" +
+                             header + ": Bearer x\r\n\r\n";
+    return feed(parser, head, {head.size()}) == State::kMore;
+  };
+  EXPECT_TRUE(accepts("/onboard?team=T1", "Authorization", 100));
+  EXPECT_FALSE(accepts("/onboard", "Authorization", 101));
+  EXPECT_FALSE(accepts("/onboard", "Other", 100));
+  EXPECT_FALSE(accepts("/onboarding", "Authorization", 100));
+}
+
 RC_GTEST_PROP(HttpParser, AnyBytesEndInAState, (std::string bytes)) {
   HttpParser parser(1000);
   bytes = *rc::gen::element<std::string>("", "GET ", "GET / HTTP/1.1\r\n",

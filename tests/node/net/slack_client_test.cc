@@ -43,7 +43,7 @@ class SlackClientTest : public testing::Test {
     SlackClient::Options options;
     options.api.proxy = proxy;
     options.api.url = url;
-    options.api.token = "xoxb-1";
+    options.api.token = bot_token;
     options.ca_file = ca_file;
     options.timeout = timeout;
     auto client =
@@ -75,6 +75,7 @@ class SlackClientTest : public testing::Test {
     return "http://127.0.0.1:" + std::to_string(server.port()) + "/api/";
   }
 
+  std::string bot_token = "xoxb-1";
   tests::IoLoop loop;
   std::unique_ptr<SlackClient> slack_client;
 };
@@ -136,6 +137,30 @@ TEST_F(SlackClientTest, PostsJsonWithTheTokenOverOneKeptConnection) {
                                  HasSubstr("\r\nContent-Type: application/json; charset=utf-8\r\n"),
                                  EndsWith("\r\n\r\n{\"channel\":\"C1\"}")));
   EXPECT_EQ(slack.connections(), 1);
+}
+
+TEST_F(SlackClientTest, WithoutABotTokenSendsOnlyCallsThatHaveTheirOwn) {
+  TlsSlack slack;
+  bot_token.clear();
+  open(slack.url(), slack.ca_file());
+  EXPECT_EQ(ask(1), (ApiAnswer{{1}, 200, {}, R"({"ok":false,"error":"not_authed"})"}));
+  loop.on_loop([&] { slack_client->call({{2}, "T1", "users.setPhoto", "", "xoxp-2", "\x89PNG"}); });
+  EXPECT_EQ(loop.next<ApiAnswer>().status, 200);
+  EXPECT_THAT(slack.requests(),
+              testing::ElementsAre(
+                  AllOf(HasSubstr("Bearer xoxp-2\r\n"), HasSubstr("multipart/form-data"),
+                        HasSubstr("name=\"image\""), HasSubstr("image/png\r\n\r\n\x89PNG\r\n"))));
+}
+
+TEST_F(SlackClientTest, SendsNoBearerForOauthAndReadsTheDate) {
+  const LoopbackServer server([](int socket, int) {
+    const std::string request = tests::read_http_request(socket);
+    tests::write_all(socket, answer_of(request, "Date: Sun, 09 Sep 2001 01:46:40 GMT\r\n"));
+  });
+  open(local(server));
+  const ApiAnswer answer = ask(1, "oauth.v2.access");
+  EXPECT_THAT(answer.body, AllOf(StartsWith("POST /api/oauth"), testing::Not(HasSubstr("xoxb"))));
+  EXPECT_EQ(answer.date, crdt::WallTime(std::chrono::seconds(1'000'000'000)));
 }
 
 TEST_F(SlackClientTest, SaysNothingToWhomNobodyVouchesFor) {

@@ -65,6 +65,12 @@ TlsServer::TlsServer(const std::string& names) : impl_(std::make_unique<Impl>())
 
 TlsServer::~TlsServer() = default;
 
+void TlsServer::offer_only_tls_1_1() {
+  SSL_CTX_set_security_level(impl_->context.get(), 0);
+  CHECK(SSL_CTX_set_min_proto_version(impl_->context.get(), TLS1_1_VERSION) == 1);
+  CHECK(SSL_CTX_set_max_proto_version(impl_->context.get(), TLS1_1_VERSION) == 1);
+}
+
 std::string TlsServer::certificate() const {
   const Owned<BIO, BIO_free_all> out(BIO_new(BIO_s_mem()));
   CHECK(PEM_write_bio_X509(out.get(), impl_->certificate.get()) == 1);

@@ -19,6 +19,8 @@ class TlsServer {
 
   [[nodiscard]] std::string certificate() const;  // PEM.
 
+  void offer_only_tls_1_1();
+
   class Connection {
    public:
     ~Connection();

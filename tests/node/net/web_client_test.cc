@@ -193,6 +193,46 @@ TEST_F(WebClientTest, ReplacesATlsConnectionThatClosedWhileIdle) {
   EXPECT_EQ(text(request), "ok");
 }
 
+TEST_F(WebClientTest, RefusesTlsBefore12) {
+  tests::TlsServer tls;
+  tls.offer_only_tls_1_1();
+  options.trust = node::TlsTrust::load().value();
+  const LoopbackServer server([&](int socket, int) { EXPECT_FALSE(tls.accept(socket)); });
+  EXPECT_THAT(text({.url = "https://" + address_of(server)}), HasSubstr("protocol"));
+}
+
+TEST_F(WebClientTest, SignsOnlyTheHeadersThatItSends) {
+  EXPECT_THAT(text({.url = url_of(echo),
+                    .aws_sigv4 = "aws:amz:eu-west-1:s3",
+                    .user = "KEY",
+                    .password = "secret"}),
+              AllOf(HasSubstr("AWS4-HMAC-SHA256 Credential=KEY/"), HasSubstr("/eu-west-1/s3/"),
+                    HasSubstr("SignedHeaders=host;x-amz-date,"), Not(HasSubstr("secret"))));
+}
+
+TEST_F(WebClientTest, ConnectsOnlyToApprovedAddresses) {
+  std::string approved;
+  options.may_connect = [&](const std::string& address) { return address == approved; };
+  const WebRequest request{.url = "http://localhost:" + std::to_string(echo.port())};
+  EXPECT_EQ(failure(request), WebFailure::Kind::kForbidden);
+  EXPECT_EQ(echo_connections, 0);
+  approved = "127.0.0.1";
+  EXPECT_THAT(text(request), StartsWith("GET / "));
+}
+
+TEST_F(WebClientTest, ABoundedStreamTimesOutWhileDataArrives) {
+  const LoopbackServer endless([](int socket, int) {
+    if (tests::read_http_request(socket).empty()) return;
+    tests::write_all(socket, "HTTP/1.1 200 OK\r\n\r\n");
+    while (::send(socket, "x", 1, MSG_NOSIGNAL) == 1) continue;
+  });
+  EXPECT_EQ(failure({.url = url_of(endless),
+                     .timeout = std::chrono::milliseconds(50),
+                     .on_data = [](std::string_view) { return true; },
+                     .bounded_stream = true}),
+            WebFailure::Kind::kTimeout);
+}
+
 TEST_F(WebClientTest, RejectsInvalidRequestsWithoutConnectingOrQuotingThem) {
   const std::string url = url_of(echo);
   const std::string injected = "secret\r\nX-Injected: 1";
