@@ -44,6 +44,8 @@ pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc)
 pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(EDIT REQUIRED IMPORTED_TARGET libedit)
 pkg_check_modules(SECCOMP REQUIRED IMPORTED_TARGET libseccomp)
+pkg_check_modules(CODECS REQUIRED IMPORTED_TARGET
+                  spng libturbojpeg libgif libwebp libwebpdemux libexif lcms2 stb)
 
 include_directories(${CMAKE_CURRENT_SOURCE_DIR})
 
@@ -109,15 +111,24 @@ muster_sources(lmdb_sources node/os node/disk)
 muster_library(lmdb_store "${lmdb_sources}" replica PkgConfig::LMDB PkgConfig::SECCOMP
                spdlog::spdlog Threads::Threads)
 
+# Picture conversion, without I/O. Unlike node, it stays optimized under a sanitizer.
+muster_sources(codec_sources node/picture)
+list(FILTER codec_sources INCLUDE REGEX "/(canvas|convert|decode[a-z_]*|encode|transform)\\.cc$")
+muster_library(picture_codec "${codec_sources}" crdt)
+target_link_libraries(picture_codec PRIVATE PkgConfig::CODECS)
+
 muster_sources(node_sources node)
-list(REMOVE_ITEM node_sources ${replica_sources} ${lmdb_sources}
+list(REMOVE_ITEM node_sources ${replica_sources} ${lmdb_sources} ${codec_sources}
                               ${CMAKE_CURRENT_SOURCE_DIR}/node/main.cc)
 muster_library(node "${node_sources}" lmdb_store CLI11::CLI11 CURL::libcurl OpenSSL::SSL
-               PkgConfig::EDIT)
+               PkgConfig::EDIT picture_codec)
 set_source_files_properties(node/net/asio_impl.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Asio and Beast are compiled once, in one file of node; every user must see the same definitions.
 target_compile_definitions(node PUBLIC BOOST_ASIO_SEPARATE_COMPILATION
                                        BOOST_BEAST_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED)
+if(MUSTER_SANITIZE)
+  target_compile_definitions(node PUBLIC MUSTER_SANITIZE)
+endif()
 
 # Links jemalloc, unless a sanitizer provides the allocator.
 function(use_jemalloc target)

@@ -105,7 +105,7 @@ spec:
             failureThreshold: 2
           resources:
             requests: {cpu: 100m, memory: 128Mi}
-            limits: {memory: 512Mi}
+            limits: {memory: 1Gi}  # Converting the largest pictures briefly takes up to 640 MiB.
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
