@@ -96,6 +96,7 @@ muster_tests(crdt crdt)
 muster_tests(gossip gossip)
 muster_tests(slack slack)
 muster_tests(node node)
+add_dependencies(node_test muster)  # The picture worker.
 muster_tests(simulation simulation maelstrom)
 muster_tests(fuzz node)
 # No other test exercises cmake/fuzzers.cmake.
@@ -111,6 +112,11 @@ include(cmake/simulations.cmake)
 add_test(NAME deploy.kubernetes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/deploy/kubernetes.sh
                                         ${CMAKE_CURRENT_BINARY_DIR}/kubernetes)
 set_tests_properties(deploy.kubernetes PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
+
+# Checks the app manifest against Slack's types, which npm fetches once.
+add_test(NAME app.manifest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cluster/app/manifest_types.sh
+                                   $<TARGET_FILE:muster> ${CMAKE_CURRENT_BINARY_DIR}/manifest_types)
+set_tests_properties(app.manifest PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
 
 # Builds the Debian package from the existing binaries and checks it.
 if(TARGET package_files)
@@ -156,8 +162,9 @@ file(GLOB bench_sources CONFIGURE_DEPENDS bench/*.cc)
 foreach(source ${bench_sources})
   get_filename_component(name ${source} NAME_WE)
   add_executable(bench_${name} ${source})
-  target_link_libraries(bench_${name} PRIVATE node test_support test_places)
+  target_link_libraries(bench_${name} PRIVATE node test_support cluster_support)
+  add_dependencies(bench_${name} muster)
 endforeach()
 use_jemalloc(bench_documents)  # Like muster. Allocation is a fifth of the cost of a join.
 # bench_replication runs these programs.
-add_dependencies(bench_replication muster bench_wire bench_documents)
+add_dependencies(bench_replication bench_wire bench_documents)

@@ -9,7 +9,7 @@ install(FILES ${deploy}/muster.default DESTINATION /etc/default RENAME muster)
 install(FILES README.md ARCHITECTURE.md CONTRIBUTING.md LICENSE ${deploy}/debian/copyright
         DESTINATION share/doc/muster)
 install(DIRECTORY docs DESTINATION share/doc/muster)
-install(FILES ${deploy}/haproxy.cfg ${deploy}/kubernetes.yaml
+install(FILES ${deploy}/haproxy.cfg ${deploy}/kubernetes.yaml ${deploy}/iam-policy.json
         DESTINATION share/doc/muster/node/deploy)
 
 # Debian wants these compressed, without a time in them.

@@ -25,10 +25,12 @@ if(result STREQUAL "0")
     endif()
   endforeach()
 endif()
+# A match overrides a failure, so it requires that the skipped test was the only one.
+set(skipped " 1 test from 1 test suite ran[^\n]*\n.  PASSED  . 0 tests.\n.  SKIPPED ")
 foreach(entry IN LISTS entries)
   string(REGEX REPLACE "[.][*]$" "" entry_name "@name@.${entry}")
   add_test("${entry_name}" "${program}" "--gtest_brief=1" "--gtest_filter=${entry}")
-  set_tests_properties("${entry_name}" PROPERTIES @properties@)
+  set_tests_properties("${entry_name}" PROPERTIES @properties@ SKIP_REGULAR_EXPRESSION "${skipped}")
 endforeach()
 if(NOT entries)  # Report a failure instead of silently running nothing.
   add_test("@program@.cannot_list_its_tests" ${complaint})
