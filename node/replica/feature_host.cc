@@ -7,6 +7,7 @@
 #include "crdt/base/planted.h"
 #include "crdt/document/context_hash.h"
 #include "node/state/retention.h"
+#include "node/state/wait.h"
 #include "slack/features.h"
 
 namespace node {
@@ -159,6 +160,14 @@ bool FeatureHost::owns(std::string_view key) const {
 
 bool FeatureHost::all_peers_support(std::uint16_t version) const {
   return core_.peer && core_.peer->all_support(manifest_.name, version);
+}
+
+bool FeatureHost::all_peers_hold(std::uint64_t row) {
+  if (!core_.peer) return false;
+  const std::vector<gossip::Holder> others = core_.peer->holders(row);
+  if (holders(others) > others.size()) return true;
+  core_.peer->inquire(core_.now.steady, row);
+  return false;
 }
 
 void FeatureHost::log(const slack::TraceId& trace, std::string text) {

@@ -54,6 +54,8 @@ class FeatureHost final : private slack::FeatureContext {
                        slack::OnPicture on_result) override;
   bool owns(std::string_view key) const override;
   bool all_peers_support(std::uint16_t version) const override;
+  std::uint64_t log_head() const override { return core_.repository.head(); }
+  bool all_peers_hold(std::uint64_t row) override;
   slack::ClusterView cluster() const override { return cluster_view(core_); }
   slack::TraceId trace() const override { return {request_.high, request_.low}; }
   void log(const slack::TraceId& trace, std::string text) override;

@@ -104,6 +104,9 @@ class FeatureContext {
   [[nodiscard]] virtual bool owns(std::string_view key) const = 0;
   // Whether every other peer is known to run at least this version of the feature.
   [[nodiscard]] virtual bool all_peers_support(std::uint16_t version) const = 0;
+  // The newest row of this peer's log, and whether every member has stored all changes up to a row.
+  [[nodiscard]] virtual std::uint64_t log_head() const = 0;
+  [[nodiscard]] virtual bool all_peers_hold(std::uint64_t row) = 0;
   [[nodiscard]] virtual ClusterView cluster() const = 0;
 
   // The request that Feature::handle() or Feature::serve() is processing.

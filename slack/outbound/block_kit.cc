@@ -23,10 +23,8 @@ json section(std::string_view plain, json accessory) {
 
 json actions(json elements) { return {{"type", "actions"}, {"elements", std::move(elements)}}; }
 
-json button(std::string_view label, std::string_view action_id, std::string_view value) {
-  json element = {{"type", "button"}, {"text", text(label)}, {"action_id", action_id}};
-  if (!value.empty()) element["value"] = value;
-  return element;
+json button(std::string_view label, std::string_view action_id) {
+  return {{"type", "button"}, {"text", text(label)}, {"action_id", action_id}};
 }
 
 json link_button(std::string_view label, std::string_view url) {

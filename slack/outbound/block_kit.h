@@ -11,8 +11,7 @@ namespace slack::kit {
 [[nodiscard]] nlohmann::json text(std::string_view plain);
 [[nodiscard]] nlohmann::json section(std::string_view plain, nlohmann::json accessory = {});
 [[nodiscard]] nlohmann::json actions(nlohmann::json elements);
-[[nodiscard]] nlohmann::json button(std::string_view label, std::string_view action_id,
-                                    std::string_view value = {});
+[[nodiscard]] nlohmann::json button(std::string_view label, std::string_view action_id);
 [[nodiscard]] nlohmann::json link_button(std::string_view label, std::string_view url);
 // Returns `button` in red, with a dialog that asks `question` first.
 [[nodiscard]] nlohmann::json confirmed(nlohmann::json button, std::string_view question);

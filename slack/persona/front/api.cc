@@ -155,9 +155,10 @@ RouteResponse PersonaApi::store_upload(const Account& account, const std::string
     return error_response(400, "a user can have at most " + std::to_string(kPairsMax) + " pairs");
   }
   const std::string hash = picture_hash(picture.bytes);
+  const std::string request = store_.new_id();
   const auto assign = [&](User& user, const std::string&) {
     user.enroll();
-    user.pairs[emoji] = {old.name, {hash}};
+    user.pairs[emoji] = {old.name, {hash, "", request}};
   };
   const bool unchanged = old.picture.hash == hash && !old.incoming && store_.picture(hash);
   if (!unchanged && !store_.add_picture(account, picture, assign)) return not_stored();

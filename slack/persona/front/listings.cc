@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/feature/token_store.h"
 #include "slack/persona/front/overview.h"
 
 namespace slack::persona {
@@ -13,23 +14,36 @@ using UserVisitor = std::function<void(const Account&, const User&, const crdt::
 
 constexpr std::size_t kUsersPerPage = 250;  // A few milliseconds of work.
 
+// Includes the users who have connected but have no pair yet. Accounts sort like their keys.
+std::set<Account> accounts_of_page(FeatureContext& context, const Selection& selection) {
+  const std::string start = selection.team.empty() ? "" : selection.team + '/' + selection.user;
+  std::set<Account> accounts;
+  for (const std::string_view kind : {kUserKeyPrefix, kTokenKeyPrefix}) {
+    const std::string prefix(kind);
+    for (const auto& key :
+         context.document_keys(prefix + start, prefix + selection.after, kUsersPerPage)) {
+      if (const auto account = Account::from_key(kind, key)) accounts.insert(*account);
+    }
+  }
+  while (accounts.size() > kUsersPerPage) accounts.erase(std::prev(accounts.end()));
+  return accounts;
+}
+
 // Visits one page. Returns the cursor of the next one, or "" at the end.
 crdt::Result<std::string> visit_page(FeatureContext& context, const Selection& selection,
                                      const UserVisitor& visit) {
-  std::string prefix(kUserKeyPrefix);
-  const std::string after = prefix + selection.after;
-  if (!selection.team.empty()) prefix += selection.team + '/' + selection.user;
-  const auto keys = context.document_keys(prefix, after, kUsersPerPage);
-  for (const std::string& key : keys) {
-    const auto account = Account::from_key(kUserKeyPrefix, key);
-    if (!account || (!selection.user.empty() && account->user != selection.user)) continue;
-    const auto document = context.copy_of(key);
+  const std::set<Account> accounts = accounts_of_page(context, selection);
+  for (const Account& account : accounts) {
+    if (account == account.bot() || (!selection.user.empty() && account.user != selection.user))
+      continue;
+    const auto document = context.copy_of(account.key(kUserKeyPrefix));
     if (!document) return document.error();
     const User user = read_user(*document);
-    if (user.mode != Mode::kAbsent) visit(*account, user, *document);
+    if (user.mode != Mode::kAbsent || !TokenStore(context).access_token(account).empty())
+      visit(account, user, *document);
   }
   return {boost::system::in_place_value,
-          keys.size() < kUsersPerPage ? "" : keys.back().substr(kUserKeyPrefix.size())};
+          accounts.size() < kUsersPerPage ? "" : accounts.rbegin()->name()};
 }
 
 json pair_json(const Pair& pair) {
@@ -74,7 +88,7 @@ RouteResponse export_users(FeatureContext& context, const Selection& selection,
   std::chrono::seconds updated{0};
   const auto next = visit_page(
       context, selection, [&](const auto& account, const User& user, const auto& document) {
-        if (user.mode == Mode::kDisconnecting) return;
+        if (user.mode == Mode::kDisconnecting || user.mode == Mode::kAbsent) return;
         file["users"][account.user] = user_json(user.exported(prefer_stored));
         updated = std::max(updated, pairs_updated_at(document));
       });

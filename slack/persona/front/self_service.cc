@@ -37,9 +37,8 @@ class Dialogue {
 
   Outcome run() {
     if (const auto* submission = std::get_if<ViewSubmission>(&request_)) return submit(*submission);
-    if (press_ != nullptr)
-      return run_verb(press_->action_id.substr(kActionPrefix.size()), press_->command.text);
-    const std::string text = plain_text(command_in(request_)->text);
+    const std::string text = press_ != nullptr ? press_->action_id.substr(kActionPrefix.size())
+                                               : plain_text(command_in(request_)->text);
     const std::string_view line = trim(text);
     const std::size_t end = std::min(line.find(' '), line.size());
     return run_verb(to_lower(line.substr(0, end)), std::string(trim(line.substr(end))));

@@ -45,7 +45,7 @@ Overload record_user_change(FeatureContext& context, PersonaStore& store, const 
   if (user->history.sightings.empty() && !profile.contains("display_name")) return Overload::kNone;
   Sighting sighting = read_sighting(profile, *user);
   sighting.time = change_time(callback, event, latest.time);
-  // Only a read shows that no event was missed before the user's consent.
+  // A late event from before the user's consent does not replace the read that follows it.
   sighting.granted =
       sighting.time > tokens->token->granted ? tokens->token->granted : latest.granted;
 

@@ -66,7 +66,9 @@ json list_blocks(const Overview& overview, const std::string& first, std::size_t
 }  // namespace
 
 json action_button(std::string_view label, std::string_view verb, std::string_view argument) {
-  return kit::button(label, std::string(kActionPrefix).append(verb), argument);
+  std::string id = std::string(kActionPrefix).append(verb);
+  if (!argument.empty()) id.append(" ").append(argument);
+  return kit::button(label, id);
 }
 
 json list_message(const Overview& overview) {

@@ -8,7 +8,7 @@
 
 namespace slack::persona {
 
-// Followed by a verb of /persona, this is a button's action_id. Its value is the verb's argument.
+// A button's action_id is this prefix and the text of a /persona command.
 inline constexpr std::string_view kActionPrefix = "persona:";
 
 [[nodiscard]] nlohmann::json action_button(std::string_view label, std::string_view verb,

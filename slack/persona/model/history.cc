@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "crdt/base/bytes.h"
 #include "slack/feature/picture.h"
@@ -42,7 +43,9 @@ std::optional<std::string> explain(const ProfileHistory& history, ProfileState& 
       return write.content;
     // The time of a read is approximate, so one change can appear twice, or before its write.
     const bool near = std::chrono::abs(sighting.time - write.after) <= kWriteWindow;
-    if (near && !write.restores && value != write.replaces) persona = write.content;
+    const bool known_upload = half == kPhoto && write.fingerprint.empty();
+    if ((near || known_upload) && !write.restores && value != write.replaces)
+      persona = write.content;
   }
   const std::string& expected = sighting.expected[half];
   if (persona || expected.empty() || !state.halves[half].has_own()) return persona;
@@ -57,7 +60,11 @@ void advance_half(const ProfileHistory& history, ProfileState& state, Half half,
   const std::string& value = sighting.values[half];
   if (state.time != crdt::WallTime{} && value == current.value) return;
   const auto content = explain(history, state, half, sighting);
-  current.value = value;
+  if (!content && value == current.previous && sighting.time <= current.read_until &&
+      !sighting.from_read())
+    return;
+  current.previous = std::exchange(current.value, value);
+  current.read_until = state.time == crdt::WallTime{} ? state.time : sighting.read_until;
   current.written = content.has_value();
   if (content) {
     current.content = *content;
@@ -71,6 +78,15 @@ void advance_half(const ProfileHistory& history, ProfileState& state, Half half,
   current.own_since = sighting.time;
   current.own_url = half == kPhoto ? sighting.photo_url : "";
   current.own_expected = sighting.expected[half];
+}
+
+// Whether an event gives the exact time of what a read found.
+bool is_superseded(const ProfileHistory& history, const std::string& key, const Sighting& read) {
+  for (auto next = history.sightings.upper_bound(key);
+       next != history.sightings.end() && next->second.time <= read.read_until; ++next) {
+    if (!next->second.from_read() && next->second.shows_same(read)) return true;
+  }
+  return false;
 }
 
 void fold(ProfileHistory& history, crdt::WallTime until) {
@@ -114,7 +130,8 @@ ProfileState ProfileHistory::state(crdt::WallTime until) const {
   ProfileState state = baselines.empty() ? ProfileState{} : baselines.rbegin()->second;
   const crdt::WallTime folded = state.time;
   for (const auto& [key, sighting] : sightings) {
-    if (sighting.time <= folded || sighting.time > until) continue;
+    if (sighting.time <= folded || sighting.time > until || is_superseded(*this, key, sighting))
+      continue;
     if (sighting.emoji != state.emoji || state.time == crdt::WallTime{})
       state.emoji_since = sighting.time;
     state.emoji = sighting.emoji;

@@ -35,12 +35,17 @@ struct Sighting {
   // The content that the pairs prescribed. Identifies a persona whose write record was lost.
   Halves expected{};
   crdt::WallTime granted{};  // Of the user's token at the time.
-  bool from_read = false;
+  // A read happened between `time` and this. For an event it is the epoch.
+  crdt::WallTime read_until{};
 
+  [[nodiscard]] bool from_read() const { return read_until != crdt::WallTime{}; }
+  [[nodiscard]] bool shows_same(const Sighting& other) const {
+    return emoji == other.emoji && expires == other.expires && values == other.values;
+  }
   static auto fields(auto& self) {
     return std::tie(self.time, self.emoji, self.expires, self.values[kName], self.values[kPhoto],
                     self.photo_url, self.expected[kName], self.expected[kPhoto], self.granted,
-                    self.from_read);
+                    self.read_until);
   }
 };
 
@@ -86,10 +91,14 @@ struct HalfState {
   std::string own_url;
   std::string own_expected;
 
+  // If a read found `value`, an event up to `read_until` may be older and still show `previous`.
+  std::string previous;
+  crdt::WallTime read_until;
+
   [[nodiscard]] bool has_own() const { return own_since != crdt::WallTime{}; }
   static auto fields(auto& self) {
     return std::tie(self.value, self.written, self.content, self.own, self.own_since, self.own_url,
-                    self.own_expected);
+                    self.own_expected, self.previous, self.read_until);
   }
 };
 

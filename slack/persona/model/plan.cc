@@ -14,10 +14,11 @@ LastWrite last_write(const ProfileHistory& history, const ProfileState& state, H
   const auto last = std::find_if(history.writes.rbegin(), history.writes.rend(),
                                  [&](const auto& entry) { return entry.second.half == half; });
   if (last == history.writes.rend()) return {};
-  const bool read_since = last->second.after < history.sightings.begin()->second.time ||
-                          std::ranges::any_of(history.sightings, [&](const auto& entry) {
-                            return entry.second.from_read && entry.second.time > last->second.after;
-                          });
+  const bool read_since =
+      last->second.after < history.sightings.begin()->second.time ||
+      std::ranges::any_of(history.sightings, [&](const auto& entry) {
+        return entry.second.from_read() && entry.second.time > last->second.after;
+      });
   return {&last->second, !read_since && !state.echoed.contains(last->first)};
 }
 

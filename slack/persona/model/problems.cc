@@ -10,8 +10,7 @@ Problem refusal_problem(const std::string& topic, const Refusal& refusal) {
   if (topic == kReadTopic) action = "let Muster read your profile";
   if (topic == kHalfTopics[kName])
     action = "change your display name to \"" + refusal.content + '"';
-  const bool access = refusal.error == "invalid_auth" || refusal.error == "missing_scope" ||
-                      refusal.error == "token_expired";
+  const bool access = refusal.error == "invalid_auth" || refusal.error == "missing_scope";
   const char* advice = access ? "Please connect your profile again."
                               : "Check your pairs with /persona, or ask a workspace admin whether "
                                 "profile changes are allowed.";

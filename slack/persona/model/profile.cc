@@ -65,11 +65,12 @@ Sighting read_sighting(const nlohmann::json& profile, const User& user) {
 crdt::WallTime change_time(const EventCallback& callback, const nlohmann::json& event,
                            crdt::WallTime latest) {
   using std::chrono::microseconds;
+  const auto exact = parse_event_ts(string_at(event, "event_ts"));
   // A time far ahead would make all later events look late.
   const crdt::WallTime time =
-      std::min(parse_event_ts(string_at(event, "event_ts")).value_or(callback.event_time),
-               callback.signed_at + kSignatureAgeMax);
-  const bool tied = time == latest || time == std::chrono::floor<std::chrono::seconds>(latest);
+      std::min(exact.value_or(callback.event_time), callback.signed_at + kSignatureAgeMax);
+  const bool tied =
+      time == latest || (!exact && time == std::chrono::floor<std::chrono::seconds>(latest));
   return tied && !callback.retry ? latest + microseconds(1) : time;
 }
 

@@ -31,6 +31,9 @@ std::map<std::string, crdt::Bytes> leaves_of(const User& user) {
     if (!pair.name.empty()) leaves[path + "/name"] = pair.name;
     if (!pair.picture.hash.empty()) leaves[path + "/picture"] = pack(pair.picture);
     if (pair.incoming) leaves[path + "/import"] = pack(*pair.incoming);
+    if (pair.incoming || !pair.picture.hash.empty()) {
+      leaves[path + "/choice"] = pair.incoming ? pair.incoming->request : pair.picture.request;
+    }
   }
   visit_maps(user, [&](std::string_view prefix, const auto& map) {
     for (const auto& [key, value] : map) leaves[crdt::child_path(prefix, key)] = pack(value);
@@ -38,13 +41,27 @@ std::map<std::string, crdt::Bytes> leaves_of(const User& user) {
   return leaves;
 }
 
+// "choice" names the last request that chose the picture. Finishing an import does not write it, so
+// an import that a cut-off peer finishes late cannot undo a newer choice or a removal.
+void read_choice(const crdt::Document& document, const std::string& pair_path,
+                 const std::string& request, Pair& pair) {
+  for (const crdt::Leaf& leaf : document.at(pair_path + "/picture")) {
+    pair.picture = unpack<PictureRef>(leaf.value);
+    if (pair.picture.request == request) return;
+  }
+  for (const crdt::Leaf& leaf : document.at(pair_path + "/import")) {
+    const auto incoming = unpack<PictureImport>(leaf.value);
+    if (incoming.request == request) pair.incoming = incoming;
+  }
+}
+
 void read_pairs(const crdt::Document& document, User& user) {
   crdt::for_each_below(document, "pair", [&](const auto& path, auto, std::string_view rest) {
     Pair& pair = user.pairs[crdt::unescape_part(rest.substr(0, rest.find('/')))];
     const crdt::Bytes& value = document.winner(path)->value;
     if (rest.ends_with("/name")) pair.name = value;
-    if (rest.ends_with("/picture")) pair.picture = unpack<PictureRef>(value);
-    if (rest.ends_with("/import")) pair.incoming = unpack<PictureImport>(value);
+    if (rest.ends_with("/choice"))
+      read_choice(document, path.substr(0, path.rfind('/')), value, pair);
   });
 }
 
@@ -63,6 +80,11 @@ void hide_released_pictures(User& user) {
 }
 
 }  // namespace
+
+bool may_clear(std::string_view error) {
+  return error == "invalid_auth" || error == "accesslimited" || error == "team_added_to_org" ||
+         error == "org_login_required" || error == "profile_set_failed";
+}
 
 Halves User::persona_for(const std::string& emoji) const {
   if (mode != Mode::kActive) return {};
@@ -145,6 +167,13 @@ std::chrono::seconds pairs_updated_at(const crdt::Document& document) {
 
 void write_changes(const User& before, const User& after, crdt::Edit& edit) {
   auto old_leaves = leaves_of(before);
+  if (after.mode == Mode::kAbsent && after.pairs.empty()) {
+    // Also deletes the leaves that read_user() hides.
+    for (const char* prefix : {"pair", "copy"}) {
+      crdt::for_each_below(edit.document(), prefix,
+                           [&](const auto& path, auto, auto) { old_leaves.try_emplace(path); });
+    }
+  }
   for (auto& [path, value] : leaves_of(after)) {
     const auto old = old_leaves.extract(path);
     if (!old || old.mapped() != value) edit.write(path, std::move(value));

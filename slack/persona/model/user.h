@@ -25,9 +25,10 @@ enum class Queue { kNone = 0, kRequest = 1, kDeadLetter = 2 };
 
 struct PictureRef {
   std::string hash;
-  std::string url{};  // Where it came from, if that was a URL given by a user or an operator.
+  std::string url{};      // Where it came from, if that was a URL given by a user or an operator.
+  std::string request{};  // The request that chose it.
 
-  static auto fields(auto& self) { return std::tie(self.hash, self.url); }
+  static auto fields(auto& self) { return std::tie(self.hash, self.url, self.request); }
 };
 
 // A picture that will replace a pair's current one once it has been fetched.
@@ -73,6 +74,9 @@ struct Refusal {
     return std::tie(self.content, self.emoji_since, self.granted, self.error);
   }
 };
+
+// Whether an error can end without any action by the user. The sweep lifts such refusals.
+[[nodiscard]] bool may_clear(std::string_view error);
 
 // Keys of User::refusals and User::told.
 inline const std::array<std::string, 2> kHalfTopics = {"name", "photo"};

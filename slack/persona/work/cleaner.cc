@@ -1,5 +1,7 @@
 #include "slack/persona/work/cleaner.h"
 
+#include <algorithm>
+
 namespace slack::persona {
 namespace {
 
@@ -7,6 +9,18 @@ namespace {
 constexpr std::chrono::minutes kUnusedPictureGrace{1};
 // The other side of a partition may still apply a persona, which would then stay for good.
 constexpr std::chrono::hours kDisconnectWaitMax{1};
+constexpr std::chrono::seconds kLateCallMax{45};  // Slack may execute a call after its timeout.
+
+// Whether the profile may need another write although the plan lists none.
+bool is_unsettled(const Turn& turn, crdt::WallTime now) {
+  const auto may_land = [&](const auto& entry) {
+    return !entry.second.confirmed && !turn.plan.state.echoed.contains(entry.first) &&
+           now < entry.second.after + kLateCallMax;
+  };
+  const auto may_lift = [](const auto& entry) { return may_clear(entry.second.error); };
+  return std::ranges::any_of(turn.user.history.writes, may_land) ||
+         std::ranges::any_of(turn.user.refusals, may_lift);
+}
 
 }  // namespace
 
@@ -14,7 +28,7 @@ void Cleaner::advance(const Turn& turn, bool told) {
   release_pictures(turn);
   const Mode mode = turn.user.mode;
   if (mode == Mode::kDisconnecting && !restored(turn, told)) return;
-  disconnect_by_.erase(turn.account);
+  departures_.erase(turn.account);
   if (mode != Mode::kDisconnecting && mode != Mode::kAbsent) return;
   if (turn.token && !(bench_.tokens.revoke(turn.account, turn.token->granted) &&
                       bench_.tokens.erase(turn.account))) {
@@ -27,11 +41,13 @@ void Cleaner::advance(const Turn& turn, bool told) {
 
 bool Cleaner::restored(const Turn& turn, bool told) {
   if (!turn.token) return true;
-  const crdt::Instant limit =
-      disconnect_by_.try_emplace(turn.account, bench_.now() + kDisconnectWaitMax).first->second;
+  FeatureContext& context = bench_.context;
+  const Departure started{context.log_head(), bench_.now() + kDisconnectWaitMax};
+  const Departure departure = departures_.try_emplace(turn.account, started).first->second;
   if (!turn.plan.done() || turn.plan.awaits_echo || applier_.calling(turn.account)) return false;
-  if (bench_.now() < limit && (!told || bench_.context.cluster().partitioned())) {
-    bench_.agenda.wake_after(turn.account, kRepairWait);
+  if (bench_.now() < departure.limit && (!told || is_unsettled(turn, context.slack_time()) ||
+                                         !context.all_peers_hold(departure.row))) {
+    bench_.agenda.wake_after(turn.account, kPollEvery);
     return false;
   }
   return turn.user.refusals.contains(kReadTopic) || applier_.refresh(turn);

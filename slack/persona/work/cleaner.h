@@ -16,6 +16,11 @@ class Cleaner {
   void advance(const Turn& turn, bool told);
 
  private:
+  struct Departure {
+    std::uint64_t row = 0;  // A peer that holds this log row applies no more pairs.
+    crdt::Instant limit;
+  };
+
   void release_pictures(const Turn& turn);
   // Returns whether a disconnecting user's token and saved profile have served their purpose.
   [[nodiscard]] bool restored(const Turn& turn, bool told);
@@ -23,7 +28,7 @@ class Cleaner {
   Workbench& bench_;
   Applier& applier_;
   std::map<Account, std::map<std::string, crdt::Instant>> release_at_;  // By claim id.
-  std::map<Account, crdt::Instant> disconnect_by_;
+  std::map<Account, Departure> departures_;
 };
 
 }  // namespace slack::persona

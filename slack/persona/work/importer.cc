@@ -99,7 +99,7 @@ bool Importer::store(const Job& job, const PictureOutcome& outcome) {
   const bool has_url =
       !is_in_slack(job.source.origin) && !job.source.url.starts_with(kStoredScheme);
   return bench_.store.add_picture(job.account, outcome.picture, [&](User& user, const auto& hash) {
-    user.pairs[job.emoji].picture = {hash, has_url ? job.source.url : ""};
+    user.pairs[job.emoji].picture = {hash, has_url ? job.source.url : "", job.source.request};
     user.pairs[job.emoji].incoming.reset();
     if (has_url) downloads_[job.download_id()] = hash;
   });

@@ -12,13 +12,6 @@ namespace {
 constexpr int kRefusalsUntilFinal = 5;       // About half a minute.
 constexpr std::size_t kErrorBytesMax = 100;  // Slack's codes are shorter.
 
-// Whether an error can end without any action by the user.
-bool may_clear(std::string_view error) {
-  return error == "token_expired" || error == "invalid_auth" || error == "accesslimited" ||
-         error == "team_added_to_org" || error == "org_login_required" ||
-         error == "profile_set_failed";
-}
-
 void record_write_result(User& user, const std::string& key, const ApiOutcome& outcome) {
   const auto found = user.history.writes.find(key);
   if (found == user.history.writes.end() || outcome.verdict == ApiVerdict::kUnknown) return;
@@ -36,10 +29,6 @@ void record_write_result(User& user, const std::string& key, const ApiOutcome& o
     write.value = avatar.id;
     write.fingerprint.clear();
   }
-}
-
-bool shows_same(const Sighting& a, const Sighting& b) {
-  return std::tie(a.emoji, a.expires, a.values) == std::tie(b.emoji, b.expires, b.values);
 }
 
 }  // namespace
@@ -60,10 +49,10 @@ void ProfileCalls::read(const Turn& turn, bool sweep, Attempts& attempts, const 
     sighting.time =
         std::max(known + std::chrono::microseconds(1), outcome.date.value_or(known) - uncertainty);
     sighting.granted = granted;
-    sighting.from_read = true;
+    sighting.read_until = outcome.date ? *outcome.date + std::chrono::seconds(1) : sighting.time;
     if (sweep) {
       std::erase_if(user.refusals, [](const auto& entry) { return may_clear(entry.second.error); });
-      if (shows_same(sighting, user.history.latest())) return;
+      if (sighting.shows_same(user.history.latest())) return;
       bench_.context.count("persona_sweep_repairs");
     }
     user.history.observe(bench_.store.new_id(), sighting, bench_.context.cluster().partitioned());
@@ -111,7 +100,9 @@ void ProfileCalls::send(const Turn& turn, Call call, Attempts& attempts, const D
           trace, std::string(call.method) + " for " + account.name() + " failed: " + outcome.error);
       const bool exhausted = attempts.fail(bench_.now()) >= kRefusalsUntilFinal;
       const bool revoked = bench_.tokens.erase_if_revoked(account, target.token, outcome);
-      final = !revoked && !outcome.transient() && (exhausted || !may_clear(outcome.error));
+      // An expired token is about to be rotated or deleted.
+      const bool passing = outcome.transient() || outcome.error == "token_expired";
+      final = !revoked && !passing && (exhausted || !may_clear(outcome.error));
     }
     if (succeeded || final) attempts = {};
     if (final) bench_.context.count("persona_refusals");

@@ -53,7 +53,10 @@ TEST_F(AdminApi, AReaderMayLook) {
 
 TEST_F(AdminApi, ListsWhatThereIs) {
   const json routes = json::parse(ask("/").body)["routes"];
-  EXPECT_EQ(routes.size(), node::admin_routes().size());
+  for (const node::AdminRoute& route : node::admin_routes()) {
+    EXPECT_THAT(routes.dump(), HasSubstr(json(route.what).dump()));
+  }
+  EXPECT_THAT(routes.dump(), HasSubstr("/onboard"));
   for (const json& route : routes) {
     EXPECT_NE(route["what"], "") << route;
     EXPECT_NE(route["role"], "nobody") << route;

@@ -102,6 +102,14 @@ TEST_F(PersonaOnboard, ReplicatesTheLargestPicture) {
             picture);
 }
 
+TEST_F(PersonaOnboard, ListsAndRemovesAUserWhoHasOnlyConnected) {
+  consent("U1");
+  EXPECT_EQ(listed()["state"], "active");
+  EXPECT_EQ(post("/personas/remove?user=U1", "").status, 200);
+  run();
+  EXPECT_TRUE(listed().is_null());
+}
+
 TEST_F(PersonaOnboard, ListsManyUsersInPages) {
   json users;
   for (int i = 1'000; i < 1'300; ++i) users["U" + std::to_string(i)][":fire:"]["name"] = "Busy";

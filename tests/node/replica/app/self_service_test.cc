@@ -109,6 +109,20 @@ TEST_F(PersonaCommand, DisconnectRestoresAndDeletesEverywhere) {
   EXPECT_EQ(status(":fire:").first, "Busy");
 }
 
+TEST_F(PersonaCommand, DisconnectUndoesWhatACutOffPeerApplies) {
+  cluster.stall(true);
+  type("/persona disconnect");
+  cluster.pass(20s);
+  slack.users().set_status(now(), "U1", ":palm_tree:");
+  send(take_events().at(0), 1);
+  cluster.pass(2s);
+  ASSERT_EQ(profile(), kAwayProfile);
+  cluster.stall(false);
+  run(60s);
+  EXPECT_EQ(profile(), kOwnProfile);
+  EXPECT_TRUE(listed().is_null());
+}
+
 TEST_F(PersonaCommand, ListsTheLargestMappingWithinSlacksLimitsAsPlainText) {
   nlohmann::json pairs;
   for (int i = 101; i < 300; ++i)

@@ -46,6 +46,22 @@ TEST_F(PersonaDocuments, HalvesMergeAndTheLaterWriteOfOneHalfWins) {
   EXPECT_EQ(read_user(a.document).persona_for(":zzz:"), (Halves{"Asleep", ""}));
 }
 
+TEST_F(PersonaDocuments, AnImportThatFinishesLateUndoesNoEditOrRemoval) {
+  const Pair waiting{.incoming = PictureImport{PictureOrigin::kUser, "https://a.test/", "first"}};
+  a.change([&](User& user) { user.pairs = {{":fire:", waiting}, {":zzz:", waiting}}; });
+  a.sync(b);
+  a.change([](User& user) {
+    user.pairs = {{":fire:", {"", {"new", "", "second"}}}};
+    user.claims["a"] = "new";
+  });
+  b.change([](User& user) {
+    for (auto& [emoji, pair] : user.pairs) pair = {"", {"old", "", "first"}};
+    user.claims["b"] = "old";
+  });
+  a.sync(b);
+  EXPECT_EQ(read_user(a.document).exported(true), (UserEntry{{":fire:", {"", "muster:new"}}}));
+}
+
 TEST_F(PersonaDocuments, AChangeKeepsWhatALaterReleaseStored) {
   a.edit([](crdt::Edit& edit) { edit.write("pair/:fire:/title", "Firefighter"); });
   a.change([](User& user) { user.pairs[":fire:"].name = "Busy"; });

@@ -64,6 +64,24 @@ TEST(PersonaHistory, AUserCanAdoptAFormerPersonasName) {
   EXPECT_EQ(story.user.history.state().halves[kName].own, "Persona A");
 }
 
+TEST(PersonaHistory, AnEventFromJustBeforeAReadIsNoChangeByHand) {
+  NameStory story;
+  story.profile.emoji = ":a:";
+  story.report(0s);
+  ProfileHistory& history = story.user.history;
+  const crdt::WallTime time = story.profile.time + 5min;
+  history.observe("", {.time = time, .values = {"Own 1"}, .read_until = time + 2s}, false);
+  history.observe("", {.time = time + 500ms, .values = {"Persona A"}}, false);
+  EXPECT_EQ(history.state().halves[kName].own, "Own 1");
+}
+
+TEST(PersonaHistory, ALateEventOnAWholeSecondStaysLate) {
+  const crdt::WallTime time(243s);
+  const EventCallback callback{.event_time = time, .signed_at = time};
+  EXPECT_EQ(change_time(callback, {{"event_ts", "243.000000"}}, time + 460ms), time);
+  EXPECT_GT(change_time(callback, {}, time + 460ms), time + 460ms);
+}
+
 TEST(PersonaHistory, ReadsAnExpiryBeyond32BitsAndKeepsOmittedFields) {
   NameStory story;
   story.report(0s);
