@@ -36,18 +36,26 @@ struct Demo {
   Process process;
 };
 
-std::string first_demo() {
-  std::ifstream file(std::filesystem::path(tests::source_dir()) / "tests/cluster/first_demo.txt");
+std::string demo_script(const char* name) {
+  std::ifstream file(std::filesystem::path(tests::source_dir()) / "tests/cluster" / name);
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
 TEST(DemoScript, TheFirstDemoComesOutAsTheReadmePromises) {
   Demo demo;
-  EXPECT_EQ(demo.run(first_demo()), 0) << demo.process.output();
+  EXPECT_EQ(demo.run(demo_script("first_demo.txt")), 0) << demo.process.output();
   EXPECT_THAT(demo.process.output(),
               HasSubstr("│ Muster, pinned"));  // The board that it waited for.
   EXPECT_THAT(demo.process.output(), HasSubstr("All peers have stopped."));
   EXPECT_TRUE(demo.leaves_nothing());
+}
+
+TEST(DemoScript, AStatusChangesThePersonaAndTheModalAddsAPair) {
+  Demo demo;
+  EXPECT_EQ(demo.run(demo_script("persona/demo.txt") + "@lee 1> status :x:\n"), 0)
+      << demo.process.output();
+  EXPECT_THAT(demo.process.output(), HasSubstr("before  name: ann · photo: ann.jpg"));
+  EXPECT_THAT(demo.process.output(), HasSubstr("lee has no pairs; try @lee 1> /persona add"));
 }
 
 TEST(DemoScript, EveryLineSeesWhatTheLineBeforeDidOnAnotherPeer) {
@@ -102,6 +110,7 @@ TEST(DemoScript, AFolderUsedAgainGoesOnWhereItEnded) {
   for (const char* script : {"1> /ir add lasts\n", "3> /ir list\nexpect lasts\n"}) {
     Process demo({tests::muster_binary(), "demo", "--dir", folder.path().string()});
     demo.type(script);
+    demo.type("2> status palm_tree\nexpect ann (on vacation) · photo: beach.jpg\n");
     demo.end_input();
     EXPECT_EQ(demo.finish(), 0) << demo.output();
   }

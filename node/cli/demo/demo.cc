@@ -12,9 +12,11 @@
 
 #include "node/cli/demo/line.h"
 #include "node/cli/demo/line_input.h"
+#include "node/cli/demo/people.h"
 #include "node/cli/demo/session.h"
 #include "node/cli/demo/slack.h"
 #include "node/cli/harness/demo_cluster.h"
+#include "node/cli/harness/loopback_port.h"
 
 namespace node::cli {
 namespace {
@@ -84,7 +86,8 @@ void introduce(const DemoFolder& folder, DemoCluster& cluster) {
 
 // One types; a failure is shown and one types on.
 int converse(LineInput& input, DemoSession& session, const DemoCluster& cluster) {
-  std::cout << "Try 1> /ir add disk full on db-3 @ann !red   then   2> /ir list   or help.\n";
+  std::cout << "Try 1> /ir add disk full on db-3 @ann !red   then   2> /ir list   or help.\n"
+               "For personas, try 1> /persona   then   2> status :palm_tree:\n";
   while (!session.quit()) {
     const auto text = input.next(session.prompt());
     if (!text) {
@@ -125,7 +128,7 @@ int demo(const DemoOptions& options) {
   LineInput input;  // Before any thread: see there.
   auto folder = DemoFolder::choose(options);
   if (!folder) return failed(folder.error(), kUnusable);
-  const auto slack = DemoSlack::open();
+  const auto slack = DemoSlack::open({kDemoTeam});
   if (!slack) return failed(slack.error(), kUnusable);
   DemoCluster::Options wanted;
   wanted.folder = folder->path();
@@ -133,6 +136,14 @@ int demo(const DemoOptions& options) {
   wanted.bot_token = kDemoToken;
   const auto cluster = DemoCluster::create(wanted);
   if (!cluster) return failed(cluster.error(), kUnusable);
+  const auto oauth =
+      write_oauth_settings(folder->path(), "http://" + loopback_address((*cluster)->slack_port(1)));
+  if (!oauth) return failed(oauth.error(), kUnusable);
+  if (auto enabled = (*cluster)->enable_oauth(*oauth); !enabled) {
+    return failed(enabled.error(), kUnusable);
+  }
+  const auto pause = [&input](std::chrono::milliseconds time) { return input.pause(time); };
+  DemoPersonas personas(**cluster, **slack, pause);
   for (int peer = 1; peer <= (*cluster)->size(); ++peer) {
     if (input.interrupted()) return kInterrupted;
     if (auto started = (*cluster)->start(peer); !started) {
@@ -141,10 +152,13 @@ int demo(const DemoOptions& options) {
                                 (*cluster)->folder_of(peer).string()));
     }
   }
+  if (auto ready = personas.set_up(); !ready) {
+    if (input.interrupted()) return kInterrupted;
+    std::cerr << "The sample personas are not set up: " << ready.error().message << "\n";
+  }
   introduce(*folder, **cluster);
   const bool watched = ::isatty(STDIN_FILENO) == 1;
-  DemoSession session(**cluster, **slack, std::cout, ::isatty(STDOUT_FILENO) == 1,
-                      [&input](std::chrono::milliseconds time) { return input.pause(time); });
+  DemoSession session(**cluster, **slack, personas, std::cout, ::isatty(STDOUT_FILENO) == 1, pause);
   const int code =
       watched ? converse(input, session, **cluster) : run_script(input, session, **cluster);
   (*cluster)->stop_all();

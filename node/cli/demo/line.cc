@@ -7,6 +7,7 @@
 
 #include "crdt/base/number_in.h"
 #include "node/cli/demo/people.h"
+#include "slack/persona/input/emoji.h"
 
 namespace node::cli {
 namespace {
@@ -65,9 +66,35 @@ crdt::Result<std::string> parse_user(std::string_view text) {
   return crdt::Error("there is no " + quoted(text) + " here, only " + known);
 }
 
+crdt::Result<DemoLine> parse_status_emoji(const AddressedLine& to, std::string_view text) {
+  if (text.empty())
+    return crdt::Error("name an emoji, as in 1> status :palm_tree: or 1> status clear");
+  if (text == "clear") return DemoLine(EmojiLine{to, ""});
+  const auto emoji = slack::persona::parse_emoji(text);
+  if (!emoji) return emoji.error();
+  return DemoLine(EmojiLine{to, *emoji});
+}
+
+// A value ends before the next word that contains "=".
+crdt::Result<DemoLine> parse_submission(const AddressedLine& to, std::string_view text) {
+  SubmitLine line{to, {}};
+  std::string field;
+  for (const std::string_view word : words_of(text)) {
+    if (const std::size_t equals = word.find('='); equals != std::string_view::npos) {
+      field = word.substr(0, equals);
+      line.fields[field] = word.substr(equals + 1);
+    } else {
+      line.fields[field].append(" ").append(word);
+    }
+    if (field.empty())
+      return crdt::Error("name each field, as in 1> submit emoji=:pizza: name=ann");
+  }
+  return DemoLine(line);
+}
+
 // `to` is what stands before the '>', `rest` what follows it.
 crdt::Result<DemoLine> parse_slack(std::string_view to, std::string_view rest, int peers) {
-  SlackLine line;
+  AddressedLine line;
   Words words = words_of(to);
   if (words.size() == 2) {
     const auto user = parse_user(words[0]);
@@ -79,13 +106,15 @@ crdt::Result<DemoLine> parse_slack(std::string_view to, std::string_view rest, i
   const auto peer = parse_peer(words[0], peers);
   if (!peer) return peer.error();
   line.peer = *peer;
-  if (!rest.starts_with('/') || rest.size() < 2) {
+  if (rest == "connect") return DemoLine(ConnectLine{line});
+  const std::string_view verb = take_word(rest);
+  if (verb == "status") return parse_status_emoji(line, rest);
+  if (verb == "submit") return parse_submission(line, rest);
+  if (!verb.starts_with('/') || verb.size() < 2) {
     return crdt::Error("a Slack command starts with a slash, as in " + std::to_string(*peer) +
                        "> /ir list");
   }
-  line.command = take_word(rest);
-  line.text = rest;
-  return DemoLine(line);
+  return DemoLine(SlackLine{line, std::string(verb), std::string(rest)});
 }
 
 crdt::Result<DemoLine> parse_sleep(std::string_view text) {
@@ -136,10 +165,11 @@ crdt::Result<DemoLine> parse_channel(std::string_view name) {
 
 crdt::Result<DemoLine> parse_setting(std::string_view verb, std::string_view rest) {
   if (verb == "sleep") return parse_sleep(rest);
-  if (verb == "as") {
+  if (verb == "profile" && rest.empty()) return DemoLine(ProfileLine{});
+  if (verb == "as" || verb == "profile") {
     const auto user = parse_user(rest);
     if (!user) return user.error();
-    return DemoLine(AsLine{*user});
+    return verb == "as" ? DemoLine(AsLine{*user}) : DemoLine(ProfileLine{*user});
   }
   if (verb == "channel") {
     if (rest.starts_with('#')) rest.remove_prefix(1);
@@ -159,7 +189,7 @@ crdt::Result<DemoLine> parse_demo_line(std::string_view line, int peers) {
   std::string_view rest = line;
   const std::string_view verb = take_word(rest);
   if (verb == "expect" || verb == "expect-not" || verb == "sleep" || verb == "as" ||
-      verb == "channel") {
+      verb == "channel" || verb == "profile") {
     return parse_setting(verb, rest);
   }
   const std::size_t arrow = line.find('>');
@@ -177,7 +207,8 @@ crdt::Result<DemoLine> parse_demo_line(std::string_view line, int peers) {
     if (verb == "help") return DemoLine(HelpLine{});
     if (verb == "quit" || verb == "exit") return DemoLine(QuitLine{});
   }
-  if (verb.starts_with('/')) {
+  if (verb.starts_with('/') || verb == "connect" || verb == "submit" ||
+      (verb == "status" && (rest.starts_with(':') || rest == "clear"))) {
     return crdt::Error("say which peer gets it, as in 1> " + std::string(line));
   }
   return crdt::Error(quoted(line) + " means nothing here; try 1> /ir list, or help");
@@ -191,6 +222,13 @@ std::string_view demo_help() {
   channel                what people see in the channel: the board of its tasks
   channel #db-outage     in this channel from now on
 
+  1> status :palm_tree:  set your status emoji; peer 1 gets the event and your persona changes
+  1> status clear        clear it; your own name and photo return
+  profile [bob]          the name, photo and status that Slack shows
+  2> /persona            list your pairs; /persona add opens a modal
+  2> submit FIELD=VALUE  fill in the open modal, as in 2> submit emoji=:pizza: name=ann at lunch
+  @bob 3> connect        bob allows Muster to change his profile; ann already has
+
   cut 1 2                nothing passes between peers 1 and 2 any more
   heal 1 2  |  heal      it does again; without numbers, everywhere
   kill 2                 peer 2 dies as in a power cut (kill -9)
@@ -201,7 +239,7 @@ std::string_view demo_help() {
   wait                   until the peers that can reach each other are equal, 5 s at most
   sleep 2                two seconds
   expect TEXT            fails unless the last answer holds TEXT; expect-not TEXT the reverse.
-                         After channel it looks again for a minute: boards follow a little later
+                         It waits up to a minute for a channel, profile or modal to change
   # anything             a remark; behind a command it takes two spaces before the #
   help, quit             ctrl-C quits as well; no peer is left behind
 

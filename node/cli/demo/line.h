@@ -5,6 +5,7 @@
 #pragma once
 
 #include <chrono>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -17,12 +18,34 @@ namespace node::cli {
 
 struct NothingLine {};  // Empty, or a comment.
 
-// "1> /ir add x", "@bob 2> /ir list": a slash command sent to one peer.
-struct SlackLine {
+// What stands before the ">": who acts, and which peer Slack's request reaches.
+struct AddressedLine {
   std::optional<std::string> user;
   int peer = 0;
+};
+
+// "1> /ir add x", "@bob 2> /ir list": a slash command sent to one peer.
+struct SlackLine : AddressedLine {
   std::string command;  // "/ir"
   std::string text;
+};
+
+// "1> status :palm_tree:", "1> status clear"
+struct EmojiLine : AddressedLine {
+  std::string emoji;  // Empty clears the status.
+};
+
+// "@bob 1> connect": follows the consent link.
+struct ConnectLine : AddressedLine {};
+
+// "1> submit emoji=:pizza: name=ann at lunch": fills in the open modal.
+struct SubmitLine : AddressedLine {
+  std::map<std::string, std::string> fields;
+};
+
+// "profile", "profile bob"
+struct ProfileLine {
+  std::optional<std::string> user;
 };
 
 // "again 2": the last request once more, byte for byte, as a retry.
@@ -71,9 +94,10 @@ struct ExpectLine {
   bool wanted = true;
 };
 
-using DemoLine = std::variant<NothingLine, SlackLine, AgainLine, CutLine, HealLine, PeerLine,
-                              StatusLine, WaitLine, HelpLine, QuitLine, SleepLine, AsLine,
-                              ChannelLine, LookLine, ExpectLine>;
+using DemoLine =
+    std::variant<NothingLine, SlackLine, AgainLine, CutLine, HealLine, PeerLine, StatusLine,
+                 WaitLine, HelpLine, QuitLine, SleepLine, AsLine, ChannelLine, LookLine, ExpectLine,
+                 EmojiLine, ConnectLine, SubmitLine, ProfileLine>;
 
 // `peers` is how many there are.
 [[nodiscard]] crdt::Result<DemoLine> parse_demo_line(std::string_view line, int peers);

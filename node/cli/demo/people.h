@@ -8,6 +8,7 @@
 
 namespace node::cli {
 
+inline constexpr const char* kDemoTeam = "T0MUSTER";  // The default of `muster slack`.
 inline constexpr std::array<std::string_view, 4> kDemoUsers = {"ann", "bob", "dana", "lee"};
 
 [[nodiscard]] bool is_demo_user(std::string_view name);

@@ -39,10 +39,11 @@ std::string draw(const slack::fake::ChannelMessage& message, const TextStyle& st
 
 }  // namespace
 
-DemoSession::DemoSession(DemoCluster& cluster, const DemoSlack& slack, std::ostream& out,
-                         bool colours, DemoCluster::Pause pause)
+DemoSession::DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& personas,
+                         std::ostream& out, bool colours, DemoCluster::Pause pause)
     : cluster_(cluster),
       slack_(slack),
+      personas_(personas),
       out_(out),
       style_{colours, demo_names()},
       plain_{false, demo_names()},
@@ -51,11 +52,19 @@ DemoSession::DemoSession(DemoCluster& cluster, const DemoSlack& slack, std::ostr
 crdt::Result<void> DemoSession::perform(const DemoLine& line) {
   const bool keeps =
       std::holds_alternative<ExpectLine>(line) || std::holds_alternative<NothingLine>(line);
-  if (!keeps) looked_ = std::holds_alternative<LookLine>(line);
+  if (!keeps) watched_ = nullptr;
   return std::visit([this](const auto& one) { return perform_one(one); }, line);
 }
 
 std::string DemoSession::prompt() const { return user_ + " #" + channel_ + ": "; }
+
+void DemoSession::print(std::string_view answer) { out_ << framed(answer, style_) << std::flush; }
+
+void DemoSession::watch(View view) {
+  watched_ = std::move(view);
+  last_answer_ = watched_(plain_);
+  print(watched_(style_));
+}
 
 void DemoSession::say(std::string_view text) {
   out_ << "   " << paint(style_, "2", text) << "\n" << std::flush;
@@ -70,9 +79,13 @@ crdt::Result<void> DemoSession::perform_one(const SlackLine& line) {
   command.channel_name = channel_;
   command.command = line.command;
   command.text = escape_typed(line.text);
-  command.trigger_id = fresh_trigger_id();
+  slack_.with([&](DemoSlack::Workspace& workspace) {
+    workspace.views().close(command.user_id);
+    command.trigger_id = workspace.views().trigger(read_clock().wall, command.user_id);
+  });
   last_call_ = signed_call(command, cluster_.signing_secret());
-  return send(line.peer, *last_call_);
+  if (auto sent = send(line.peer, *last_call_); !sent || !last_answer_.empty()) return sent;
+  return await_modal(line.peer, command.user_id);
 }
 
 crdt::Result<void> DemoSession::perform_one(const AgainLine& line) {
@@ -84,8 +97,9 @@ crdt::Result<void> DemoSession::send(int peer, const HttpCall& call) {
   last_answer_.clear();
   const auto answer = cluster_.send(peer, call);
   if (!answer) return crdt::Error(answer.error().message + " (Slack would show a failure)");
+  if (answer->status == 200 && answer->body.empty()) return {};
   last_answer_ = draw_body(answer->body, plain_);
-  out_ << framed(draw_body(answer->body, style_), style_) << std::flush;
+  print(draw_body(answer->body, style_));
   if (answer->status == 200) return {};
   return crdt::Error(name_of(peer) + " answered " + std::to_string(answer->status) +
                      " (Slack would show a failure)");
@@ -114,6 +128,7 @@ crdt::Result<void> DemoSession::perform_one(const PeerLine& line) {
   const bool up = cluster_.running(line.peer);
   if (line.action == PeerAction::kStart) {
     if (auto started = cluster_.start(line.peer); !started) return started.error();
+    personas_.route_events();
     say(name_of(line.peer) + " is up");
     return {};
   }
@@ -132,7 +147,7 @@ crdt::Result<void> DemoSession::perform_one(const PeerLine& line) {
 
 crdt::Result<void> DemoSession::perform_one(const StatusLine&) {
   last_answer_ = draw_status(plain_);
-  out_ << framed(style_.colours ? draw_status(style_) : last_answer_, style_) << std::flush;
+  print(style_.colours ? draw_status(style_) : last_answer_);
   return {};
 }
 
@@ -224,8 +239,7 @@ std::string DemoSession::draw_channel(const TextStyle& style) const {
 }
 
 crdt::Result<void> DemoSession::perform_one(const LookLine&) {
-  last_answer_ = draw_channel(plain_);
-  out_ << framed(draw_channel(style_), style_) << std::flush;
+  watch([this](const TextStyle& style) { return draw_channel(style); });
   return {};
 }
 
@@ -235,11 +249,11 @@ crdt::Result<void> DemoSession::perform_one(const ExpectLine& line) {
   };
   const std::string seen = last_answer_;
   const auto deadline = read_clock().steady + kBoardWithin;
-  while (looked_ && !holds() && read_clock().steady < deadline) {
+  while (watched_ && !holds() && read_clock().steady < deadline) {
     if (!pause_(kPollEvery)) return crdt::Error("interrupted");
-    last_answer_ = draw_channel(plain_);
+    last_answer_ = watched_(plain_);
   }
-  if (last_answer_ != seen) out_ << framed(draw_channel(style_), style_) << std::flush;
+  if (last_answer_ != seen) print(watched_(style_));
   if (holds()) return {};
   if (last_answer_.empty()) return crdt::Error("there is no answer yet to look at");
   return crdt::Error("the last answer " + std::string(line.wanted ? "lacks" : "holds") + " \"" +

@@ -4,6 +4,7 @@
 // Errors   a line that failed is an Error; at a prompt one types on, a script ends with it.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <ostream>
 #include <string>
@@ -14,6 +15,7 @@
 #include "node/cli/common/mrkdwn_text.h"
 #include "node/cli/common/slack_request.h"
 #include "node/cli/demo/line.h"
+#include "node/cli/demo/personas.h"
 #include "node/cli/demo/slack.h"
 #include "node/cli/harness/demo_cluster.h"
 
@@ -24,8 +26,8 @@ class DemoSession {
   static constexpr std::chrono::seconds kBoardWithin{60};  // Covers the wait after a lost post.
 
   // `pause` sleeps and says false when somebody wants the demo to stop.
-  DemoSession(DemoCluster& cluster, const DemoSlack& slack, std::ostream& out, bool colours,
-              DemoCluster::Pause pause);
+  DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& personas, std::ostream& out,
+              bool colours, DemoCluster::Pause pause);
 
   [[nodiscard]] crdt::Result<void> perform(const DemoLine& line);
 
@@ -35,6 +37,8 @@ class DemoSession {
   [[nodiscard]] std::string prompt() const;
 
  private:
+  using View = std::function<std::string(const TextStyle&)>;
+
   [[nodiscard]] crdt::Result<void> perform_one(const NothingLine&) { return {}; }
   [[nodiscard]] crdt::Result<void> perform_one(const SlackLine& line);
   [[nodiscard]] crdt::Result<void> perform_one(const AgainLine& line);
@@ -50,6 +54,10 @@ class DemoSession {
   [[nodiscard]] crdt::Result<void> perform_one(const ChannelLine& line);
   [[nodiscard]] crdt::Result<void> perform_one(const LookLine&);
   [[nodiscard]] crdt::Result<void> perform_one(const ExpectLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const EmojiLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const ProfileLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const ConnectLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const SubmitLine& line);
 
   [[nodiscard]] crdt::Result<void> send(int peer, const HttpCall& call);
   [[nodiscard]] std::string draw_channel(const TextStyle& style) const;
@@ -57,10 +65,16 @@ class DemoSession {
   // `equal`: all peers that are up hold the same.
   [[nodiscard]] std::string draw_peer(int peer, const TextStyle& style,
                                       const crdt::Result<PeerStatus>& status, bool equal);
+  [[nodiscard]] crdt::Result<void> await_modal(int peer, const std::string& user);
+  [[nodiscard]] std::string draw_modal(const std::string& user, const TextStyle& style) const;
+  // Prints a part of Slack that can still change. A following `expect` polls it.
+  void watch(View view);
+  void print(std::string_view answer);
   void say(std::string_view text);
 
   DemoCluster& cluster_;
-  const DemoSlack& slack_;
+  DemoSlack& slack_;
+  DemoPersonas& personas_;
   std::ostream& out_;
   TextStyle style_;
   TextStyle plain_;
@@ -69,7 +83,7 @@ class DemoSession {
   std::string channel_ = "incident";
   std::optional<HttpCall> last_call_;
   std::string last_answer_;  // As text without colours: what `expect` looks at.
-  bool looked_ = false;      // It is what the channel showed.
+  View watched_;             // Empty unless the last answer came from watch().
   bool quit_ = false;
 };
 

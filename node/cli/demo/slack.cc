@@ -1,141 +1,155 @@
 #include "node/cli/demo/slack.h"
 
-#include <array>
 #include <boost/asio/post.hpp>
-#include <boost/asio/write.hpp>
+#include <filesystem>
 #include <future>
-#include <set>
+#include <nlohmann/json.hpp>
 #include <thread>
 #include <utility>
 
-#include "node/net/http_head.h"
-#include "node/net/http_parser.h"
-#include "node/net/tcp.h"
+#include "node/cli/harness/event_sender.h"
+#include "node/cli/harness/http_responder.h"
+#include "node/cli/harness/slack_site.h"
 #include "node/os/clock.h"
+#include "node/os/text_file.h"
 
 namespace node::cli {
-namespace {
 
-using boost::system::error_code;
-namespace asio = boost::asio;
-
-constexpr std::string_view kFolder = "/api/";
-
-std::string text_of(const slack::fake::WebReply& reply) {
-  std::string text = "HTTP/1.1 " + std::to_string(reply.status) + " ";
-  text.append(reason_of(reply.status)).append("\r\nContent-Type: application/json; charset=utf-8");
-  if (reply.retry_after.count() > 0) {
-    text += "\r\nRetry-After: " + std::to_string(reply.retry_after.count());
-  }
-  return text + "\r\nContent-Length: " + std::to_string(reply.body.size()) + "\r\n\r\n" +
-         reply.body;
+crdt::Result<nlohmann::json> write_oauth_settings(const std::string& folder,
+                                                  const std::string& public_url) {
+  const std::string file = std::filesystem::absolute(folder) / "client-secret";
+  if (const auto written = replace_file(file, kDemoClientSecret); !written) return written.error();
+  nlohmann::json settings;
+  settings["slack"] = {
+      {"client_id", kDemoClientId}, {"client_secret_file", file}, {"public_url", public_url}};
+  return {boost::system::in_place_value, std::move(settings)};
 }
 
-// One peer's connection: a request, its answer, the next request. It lives in its handlers.
-class Caller : public std::enable_shared_from_this<Caller> {
- public:
-  Caller(TcpSocket socket, slack::fake::SlackWebApi& api)
-      : socket_(std::move(socket)), api_(api), parser_(DemoSlack::kBodyBytesMax) {}
-
-  void read() {
-    socket_.async_read_some(asio::buffer(chunk_),
-                            [self = shared_from_this()](error_code error, std::size_t count) {
-                              if (error) return;
-                              self->in_.append(self->chunk_.data(), count);
-                              self->take();
-                            });
-  }
-
-  void close() {
-    error_code ignored;
-    socket_.close(ignored);
-  }
-
- private:
-  void take() {
-    std::size_t taken = 0;
-    const HttpParser::State state = parser_.put(in_, taken);
-    in_.erase(0, taken);
-    if (state == HttpParser::State::kRefused) return close();
-    if (state != HttpParser::State::kDone) return read();
-    HttpRequest request = parser_.take();
-    parser_.reset();
-    std::string_view method = request.target;
-    if (method.starts_with(kFolder)) method.remove_prefix(kFolder.size());
-    out_ = text_of(api_.call(read_clock().wall, {std::string(method), request.authorization,
-                                                 request.content_type, request.body}));
-    asio::async_write(socket_, asio::buffer(out_),
-                      [self = shared_from_this()](error_code error, std::size_t) {
-                        if (!error) self->read();
-                      });
-  }
-
-  TcpSocket socket_;
-  slack::fake::SlackWebApi& api_;
-  HttpParser parser_;
-  std::array<char, 16 << 10> chunk_{};
-  std::string in_;
-  std::string out_;
-};
-
-}  // namespace
-
-class DemoSlack::Impl {
- public:
-  Impl() : acceptor_(io_.get_executor()) {}
-
-  ~Impl() {
-    io_.stop();
-    if (thread_.joinable()) thread_.join();
-  }
-
-  [[nodiscard]] crdt::Result<void> open() {
-    auto listening = listen_on(io_, "127.0.0.1:0");
-    if (!listening) return listening.error();
-    acceptor_ = std::move(*listening);
-    address_ = to_string(acceptor_.local_endpoint());
-    accept();
-    thread_ = std::thread([this] { io_.run(); });
-    return {};
-  }
-
-  [[nodiscard]] const std::string& address() const { return address_; }
-
-  [[nodiscard]] std::vector<slack::fake::ChannelMessage> messages(const std::string& channel) {
-    std::promise<std::vector<slack::fake::ChannelMessage>> seen;
-    asio::post(io_, [&] { seen.set_value(api_.messages(channel)); });
-    return seen.get_future().get();
-  }
-
- private:
-  void accept() {
-    acceptor_.async_accept([this](error_code error, TcpSocket socket) {
-      if (error == asio::error::operation_aborted) return;
-      if (!error) std::make_shared<Caller>(std::move(socket), api_)->read();
-      accept();
+struct DemoSlack::Impl {
+  // Runs `action` on the loop and waits for it.
+  void run(const std::function<void()>& action) {
+    const auto task = std::make_shared<std::packaged_task<void()>>([&] {
+      action();
+      send_events();
     });
+    std::future<void> done = task->get_future();
+    boost::asio::post(io, [task] { (*task)(); });
+    done.get();
   }
 
-  slack::fake::SlackWebApi api_{kDemoToken};
-  asio::io_context io_{1};
-  TcpAcceptor acceptor_;
-  std::string address_;
-  std::thread thread_;
+  std::optional<HttpAnswer> answer(const HttpRequest& request) {
+    if (filter && !filter(request)) return std::nullopt;
+    HttpAnswer response = site.answer(read_clock().wall, request);
+    send_events();
+    return response;
+  }
+
+  void send_events() {
+    for (Workspace& workspace : site.workspaces()) {
+      for (auto& event : workspace.events().take()) events.send(std::move(event.body));
+    }
+  }
+
+  SlackSite site;
+  Filter filter;
+  boost::asio::io_context io{1};
+  HttpResponder responder{io, [this](const HttpRequest& request) { return answer(request); }};
+  EventSender events{io};
+  std::string origin;
+  std::thread thread;
 };
 
-crdt::Result<std::unique_ptr<DemoSlack>> DemoSlack::open() {
-  auto impl = std::make_unique<Impl>();
-  if (const auto opened = impl->open(); !opened) return opened.error();
-  return std::unique_ptr<DemoSlack>(new DemoSlack(std::move(impl)));
+DemoSlack::DemoSlack() : impl_(std::make_unique<Impl>()) {}
+
+DemoSlack::~DemoSlack() {
+  impl_->io.stop();
+  if (impl_->thread.joinable()) impl_->thread.join();
 }
 
-DemoSlack::DemoSlack(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
-DemoSlack::~DemoSlack() = default;
+crdt::Result<std::unique_ptr<DemoSlack>> DemoSlack::open(const std::vector<std::string>& teams) {
+  std::unique_ptr<DemoSlack> server(new DemoSlack());
+  Impl& impl = *server->impl_;
+  const auto address = impl.responder.listen();
+  if (!address) return address.error();
+  impl.origin = "http://" + *address;
+  for (const std::string& team : teams) {
+    impl.site.add_workspace(
+        impl.origin, team == teams.front() ? kDemoToken : "",
+        {.team = team, .client_id = kDemoClientId, .client_secret = kDemoClientSecret});
+  }
+  impl.thread = std::thread([&impl] { impl.io.run(); });
+  return server;
+}
 
-std::string DemoSlack::url() const { return "http://" + impl_->address() + std::string(kFolder); }
+std::string DemoSlack::url() const { return impl_->origin + "/api/"; }
+
+void DemoSlack::with(const std::function<void(Workspace&)>& action, std::size_t workspace) {
+  impl_->run([&] { action(impl_->site.workspaces().at(workspace)); });
+}
+
+void DemoSlack::send_events_to(const std::vector<std::uint16_t>& ports,
+                               const std::string& signing_secret) {
+  impl_->run([&] { impl_->events.set_receivers(ports, signing_secret); });
+}
+
+bool DemoSlack::sending_events() const {
+  bool idle = false;
+  impl_->run([&] { idle = impl_->events.idle(); });
+  return !idle;
+}
+
+void DemoSlack::filter_requests(Filter filter) {
+  impl_->run([&] { impl_->filter = std::move(filter); });
+}
+
+crdt::Result<void> DemoSlack::consent(const std::string& user, const ConsentRoute& route) {
+  return walk_consent(route, [&](HttpClient& tab, const std::string& target) {
+    return tab.call({"GET", target + "&user=" + user});
+  });
+}
+
+std::string DemoSlack::status_event(const std::string& user, const std::string& emoji) {
+  std::string body;
+  impl_->run([&] {
+    Workspace& workspace = impl_->site.workspace_of(user);
+    workspace.users().set_status(read_clock().wall, user, emoji);
+    body = workspace.events().take().at(0).body;
+  });
+  return body;
+}
+
+slack::fake::SlackUser DemoSlack::profile(const std::string& user) const {
+  slack::fake::SlackUser found;
+  impl_->run([&] { found = impl_->site.workspace_of(user).users().at(user); });
+  return found;
+}
+
+nlohmann::json DemoSlack::modal(const std::string& user) const {
+  nlohmann::json view;
+  impl_->run([&] { view = impl_->site.workspace_of(user).views().top(user); });
+  return view;
+}
+
+crdt::Result<void> DemoSlack::submit_modal(const std::string& user,
+                                           const slack::fake::ModalInput& input, const Send& send) {
+  SlackSite& site = impl_->site;
+  crdt::Result<std::string> body;
+  impl_->run(
+      [&] { body = site.workspace_of(user).client().submit(read_clock().wall, user, input); });
+  if (!body) return body.error();
+  const auto answer = send(*body);
+  if (!answer) return answer.error();
+  if (answer->status != 200)
+    return crdt::Error("the peer answered " + std::to_string(answer->status));
+  crdt::Result<void> shown;
+  impl_->run([&] { shown = site.workspace_of(user).views().respond(user, answer->body); });
+  return shown;
+}
 
 std::vector<slack::fake::ChannelMessage> DemoSlack::messages(const std::string& channel) const {
-  return impl_->messages(channel);
+  std::vector<slack::fake::ChannelMessage> found;
+  impl_->run([&] { found = impl_->site.workspaces().front().messages(channel); });
+  return found;
 }
 
 }  // namespace node::cli

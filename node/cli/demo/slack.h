@@ -1,28 +1,39 @@
-// DemoSlack: the pretend Slack's Web API (slack/fake/web_api.h) at a loopback port, for the
-// peers of a demo.
+// The fake Slack on a loopback port, for the demo, tests and benchmarks. It serves the Web API,
+// avatars, files and the consent page over HTTP, and delivers its events to peers.
 //
-// Shape    its own thread. Plain HTTP: nothing leaves this machine.
-// Size     a request of kBodyBytesMax; as many connections as peers open.
+// It runs on its own thread. Methods are thread-safe, but must not be called from its callbacks.
 #pragma once
 
+#include <cstdint>
+#include <functional>
 #include <memory>
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <vector>
 
 #include "crdt/base/result.h"
+#include "node/cli/harness/consent.h"
+#include "node/core/event.h"
 #include "slack/fake/web_api.h"
 
 namespace node::cli {
 
-// No secret: whoever can reach it may play with it.
+// The app's credentials in the fake Slack. They protect nothing.
 inline constexpr const char* kDemoToken = "xoxb-pretend";
+inline constexpr const char* kDemoClientId = "1.2";
+inline constexpr const char* kDemoClientSecret = "pretend-oauth-secret";
+
+// Writes the client secret into `folder` and returns the settings with which a peer uses it.
+[[nodiscard]] crdt::Result<nlohmann::json> write_oauth_settings(const std::string& folder,
+                                                                const std::string& public_url);
 
 class DemoSlack {
  public:
-  static constexpr std::size_t kBodyBytesMax = 1 << 20;  // Slack takes no longer message, either.
+  using Workspace = slack::fake::SlackWebApi;
 
-  // Lets in whoever shows kDemoToken.
-  [[nodiscard]] static crdt::Result<std::unique_ptr<DemoSlack>> open();
+  // The first workspace accepts kDemoToken. User ids must be unique across workspaces.
+  [[nodiscard]] static crdt::Result<std::unique_ptr<DemoSlack>> open(
+      const std::vector<std::string>& teams = {Workspace::kTeam});
   ~DemoSlack();
 
   DemoSlack(const DemoSlack&) = delete;
@@ -30,12 +41,41 @@ class DemoSlack {
 
   [[nodiscard]] std::string url() const;  // "http://127.0.0.1:40117/api/"
 
-  // What people see in a channel, oldest first.
+  // Runs `action` on a workspace between two requests, then sends the events that it caused.
+  void with(const std::function<void(Workspace&)>& action, std::size_t workspace = 0);
+
+  // Each later event goes to one of these loopback ports. Until then, events are discarded.
+  void send_events_to(const std::vector<std::uint16_t>& ports, const std::string& signing_secret);
+  [[nodiscard]] bool sending_events() const;
+
+  // Calls `filter` for each request. If it returns false, the request has no effect and no answer.
+  using Filter = std::function<bool(const HttpRequest&)>;
+  void filter_requests(Filter filter);
+
+  // Follows a consent link as `user`.
+  [[nodiscard]] static crdt::Result<void> consent(const std::string& user,
+                                                  const ConsentRoute& route);
+
+  // Sets or clears a status. Returns the body of its event for the caller to deliver.
+  [[nodiscard]] std::string status_event(const std::string& user, const std::string& emoji);
+
+  [[nodiscard]] slack::fake::SlackUser profile(const std::string& user) const;
+
+  // The modal that the user sees, or null.
+  [[nodiscard]] nlohmann::json modal(const std::string& user) const;
+
+  // Submits that modal. `send` takes the request's body to a peer. An error is one that the user sees.
+  using Send = std::function<crdt::Result<HttpAnswer>(const std::string& body)>;
+  [[nodiscard]] crdt::Result<void> submit_modal(const std::string& user,
+                                                const slack::fake::ModalInput& input,
+                                                const Send& send);
+
+  // The messages in a channel of the first workspace, oldest first.
   [[nodiscard]] std::vector<slack::fake::ChannelMessage> messages(const std::string& channel) const;
 
  private:
-  class Impl;
-  explicit DemoSlack(std::unique_ptr<Impl> impl);
+  struct Impl;
+  DemoSlack();
   std::unique_ptr<Impl> impl_;
 };
 

@@ -133,7 +133,7 @@ crdt::Result<void> DemoCluster::write_config(int number) const {
     slack["api_url"] = options_.slack_api_url;
     slack["bot_token_file"] = (options_.folder / "bot-token").string();
   }
-  const nlohmann::json config = {
+  nlohmann::json config = {
       {"name", peer.name},
       {"letter", std::string(1, static_cast<char>('a' + number - 1))},
       {"data_dir", (peer.folder / "store").string()},
@@ -145,9 +145,19 @@ crdt::Result<void> DemoCluster::write_config(int number) const {
        {{"listen", loopback_address(peer.peers_port)}, {"cluster", "demo"}, {"list", others}}},
       {"log", {{"level", "info"}, {"file", (peer.folder / "log").string()}}},
   };
+  config.merge_patch(settings_);
   std::error_code ignored;
   std::filesystem::remove(peer.folder / "config.json", ignored);
   return write_new_file(peer.folder / "config.json", config.dump(2) + "\n");
+}
+
+crdt::Result<void> DemoCluster::enable_oauth(nlohmann::json settings) {
+  const std::filesystem::path file = options_.folder / "cluster-secret";
+  // A cluster secret has the format of a private key.
+  if (const auto secret = identity_in(file); !secret) return secret.error();
+  settings_ = std::move(settings);
+  settings_["peers"]["cluster_secret_file"] = file.string();
+  return {};
 }
 
 crdt::Result<void> DemoCluster::start(int number) {

@@ -56,7 +56,12 @@ class DemoCluster {
   [[nodiscard]] std::filesystem::path folder_of(int peer) const;
   [[nodiscard]] std::uint16_t slack_port(int peer) const { return at(peer).slack_port; }
   [[nodiscard]] std::uint16_t admin_port(int peer) const { return at(peer).admin_port; }
-  [[nodiscard]] pid_t pid_of(int peer) const;  // REQUIRES it was started
+  [[nodiscard]] AdminClient& admin(int peer) { return *at(peer).admin; }  // REQUIRES it runs
+  [[nodiscard]] pid_t pid_of(int peer) const;                             // REQUIRES it was started
+
+  // Gives the peers a cluster secret and merges `settings` into their configurations. Call it
+  // before any peer starts.
+  [[nodiscard]] crdt::Result<void> enable_oauth(nlohmann::json settings);
 
   // Returns when the peer listens.
   [[nodiscard]] crdt::Result<void> start(int peer);
@@ -113,6 +118,7 @@ class DemoCluster {
 
   Options options_;
   std::string signing_secret_;
+  nlohmann::json settings_ = nlohmann::json::object();
   Relay relay_;
   std::set<std::pair<int, int>> cuts_;  // The smaller number first.
   std::vector<Peer> peers_;             // After the relay: processes end before their lanes do.

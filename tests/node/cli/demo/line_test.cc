@@ -40,6 +40,21 @@ TEST(DemoLine, SomebodyElseMayTypeIt) {
 
 TEST(DemoLine, ACommandMayBeAllThereIs) { EXPECT_EQ(parsed<SlackLine>("3> /ir").text, ""); }
 
+TEST(DemoLine, AStatusTakesAnEmojiOrClear) {
+  EXPECT_EQ(parsed<EmojiLine>("1> status Palm_Tree").emoji, ":palm_tree:");
+  EXPECT_EQ(parsed<EmojiLine>("1> status clear").emoji, "");
+  EXPECT_EQ(parsed<ConnectLine>("@bob 2> connect").user, "bob");
+  EXPECT_EQ(parsed<ProfileLine>("profile @lee").user, "lee");
+  EXPECT_THAT(refusal("1> status"), HasSubstr("name an emoji"));
+  EXPECT_THAT(refusal("status :x:"), HasSubstr("1> status :x:"));
+}
+
+TEST(DemoLine, ASubmittedValueRunsToTheNextField) {
+  const std::map<std::string, std::string> fields = {{"name", "at lunch"}, {"url", "/?a=b"}};
+  EXPECT_EQ(parsed<SubmitLine>("1> submit name=at lunch url=/?a=b").fields, fields);
+  EXPECT_THAT(refusal("1> submit lunch"), HasSubstr("name each field"));
+}
+
 TEST(DemoLine, LaterArrowsBelongToTheText) {
   EXPECT_EQ(parsed<SlackLine>("3> /ir add load > 5").text, "add load > 5");
   EXPECT_EQ(parsed<ExpectLine>("expect load > 5").text, "load > 5");

@@ -1,0 +1,107 @@
+#include "node/cli/demo/personas.h"
+
+#include <utility>
+
+#include "node/cli/demo/people.h"
+#include "node/cli/harness/event_sender.h"
+#include "node/cli/harness/persona_admin.h"
+#include "node/cli/harness/sample_photo.h"
+#include "node/os/clock.h"
+
+namespace node::cli {
+
+DemoPersonas::DemoPersonas(DemoCluster& cluster, DemoSlack& slack, DemoCluster::Pause pause)
+    : cluster_(cluster),
+      slack_(slack),
+      pause_(std::move(pause)),
+      photos_{{"ann.jpg", sample_photo({60, 90, 200})},
+              {"beach.jpg", sample_photo({240, 210, 120})},
+              {"siren.jpg", sample_photo({220, 40, 40})}} {
+  slack_.with([&](DemoSlack::Workspace& workspace) {
+    for (const std::string_view name : kDemoUsers) {
+      const bool ann = name == "ann";
+      workspace.users().add({.id = user_id_of(name),
+                             .name = std::string(name),
+                             .photo = ann ? photos_.at("ann.jpg") : "",
+                             .admin = ann});
+    }
+  });
+}
+
+void DemoPersonas::route_events() {
+  std::vector<std::uint16_t> ports;
+  for (int peer = 1; peer <= cluster_.size(); ++peer) ports.push_back(cluster_.slack_port(peer));
+  slack_.send_events_to(ports, cluster_.signing_secret());
+}
+
+crdt::Result<void> DemoPersonas::set_up() {
+  route_events();
+  // A reused folder keeps the pairs, but Slack starts without tokens or statuses.
+  for (const auto& [id, user] : demo_names()) {
+    const nlohmann::json entry = PersonaAdmin(cluster_.admin(1), kDemoTeam, id).entry();
+    if (entry.value("state", "pending") == "pending") continue;
+    if (auto connected = connect(1, user); !connected) return connected;
+    if (auto cleared = set_status(1, user, ""); !cleared) return cleared;
+  }
+  PersonaAdmin ann(cluster_.admin(1), kDemoTeam, user_id_of("ann"));
+  if (ann.entry().empty()) {
+    const auto onboarded =
+        ann.onboard({{":palm_tree:", "ann (on vacation)", photos_.at("beach.jpg")},
+                     {":rotating_light:", "ann (on call)", photos_.at("siren.jpg")}});
+    if (!onboarded) return onboarded.error();
+  }
+  return ann.entry()["state"] == "pending" ? connect(1, "ann") : crdt::Result<void>();
+}
+
+crdt::Result<void> DemoPersonas::connect(int peer, const std::string& user) {
+  if (!cluster_.running(peer)) return crdt::Error(name_of(peer) + " is down");
+  const std::uint16_t port = cluster_.slack_port(peer);
+  const auto connected = DemoSlack::consent(user_id_of(user), {port, port});
+  return connected ? wait_for_queue(peer, user) : connected;
+}
+
+crdt::Result<void> DemoPersonas::set_status(int peer, const std::string& user,
+                                            const std::string& emoji) {
+  if (!cluster_.running(peer)) return crdt::Error(name_of(peer) + " is down");
+  const std::string event = slack_.status_event(user_id_of(user), emoji);
+  const auto answer = cluster_.send(peer, signed_body(event, cluster_.signing_secret()));
+  if (!answer) return answer.error();
+  if (answer->status == 200) return wait_for_queue(peer, user);
+  return crdt::Error(name_of(peer) + " answered " + std::to_string(answer->status));
+}
+
+crdt::Result<void> DemoPersonas::wait_for_queue(int peer, const std::string& user) {
+  PersonaAdmin admin(cluster_.admin(peer), kDemoTeam, user_id_of(user));
+  const auto deadline = read_clock().steady + DemoCluster::kSettleWithin;
+  while ((admin.queued() || slack_.sending_events()) && read_clock().steady < deadline) {
+    if (!pause_(std::chrono::milliseconds(5))) return crdt::Error("interrupted");
+  }
+  return {};
+}
+
+std::string DemoPersonas::hint(int peer, const std::string& user) {
+  PersonaAdmin admin(cluster_.admin(peer), kDemoTeam, user_id_of(user));
+  const std::string state = admin.entry().value("state", "");
+  const std::string prompt = "@" + user + " " + std::to_string(peer) + "> ";
+  if (state.empty()) return user + " has no pairs; try " + prompt + "/persona add";
+  if (state == "pending") return user + " is not connected; try " + prompt + "connect";
+  if (state == "paused") return user + " has paused; try " + prompt + "/persona resume";
+  return admin.queued() ? "the change is still queued; type profile to look again" : "";
+}
+
+std::string DemoPersonas::draw_profile(const std::string& user) const {
+  const slack::fake::SlackUser profile = slack_.profile(user_id_of(user));
+  std::string photo = profile.photo.empty() ? "default avatar" : "custom";
+  for (const auto& [file, bytes] : photos_) {
+    if (bytes == profile.photo) photo = file;
+  }
+  return "name: " + profile.name + " · photo: " + photo +
+         " · status: " + (profile.emoji.empty() ? "none" : profile.emoji);
+}
+
+std::string DemoPersonas::photo_or_text(const std::string& text) const {
+  const auto photo = photos_.find(text);
+  return photo == photos_.end() ? text : photo->second;
+}
+
+}  // namespace node::cli

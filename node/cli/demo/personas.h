@@ -1,0 +1,47 @@
+// The demo's sample users, their photos and ann's pairs.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "crdt/base/result.h"
+#include "node/cli/demo/slack.h"
+#include "node/cli/harness/demo_cluster.h"
+
+namespace node::cli {
+
+class DemoPersonas {
+ public:
+  // Adds the users to the fake Slack.
+  DemoPersonas(DemoCluster& cluster, DemoSlack& slack, DemoCluster::Pause pause);
+
+  // Sends Slack's events to the peers' current ports.
+  void route_events();
+
+  // Onboards and connects ann. REQUIRES running peers.
+  [[nodiscard]] crdt::Result<void> set_up();
+
+  // These take a name such as "ann". They wait briefly for the peers to update the profile.
+  [[nodiscard]] crdt::Result<void> connect(int peer, const std::string& user);
+  [[nodiscard]] crdt::Result<void> set_status(int peer, const std::string& user,
+                                              const std::string& emoji);
+
+  // Explains why the profile may not match the status. Empty if there is no such reason.
+  [[nodiscard]] std::string hint(int peer, const std::string& user);
+
+  // "name: ann · photo: ann.jpg · status: none"
+  [[nodiscard]] std::string draw_profile(const std::string& user) const;
+
+  // Returns the sample photo with this file name, or else `text`.
+  [[nodiscard]] std::string photo_or_text(const std::string& text) const;
+
+ private:
+  [[nodiscard]] crdt::Result<void> wait_for_queue(int peer, const std::string& user);
+
+  DemoCluster& cluster_;
+  DemoSlack& slack_;
+  DemoCluster::Pause pause_;
+  std::map<std::string, std::string> photos_;  // By file name.
+};
+
+}  // namespace node::cli
