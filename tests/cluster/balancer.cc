@@ -56,10 +56,11 @@ std::string adapt_to_test(const std::string& text, const std::vector<std::uint16
   for (const std::string& line : split(text, '\n')) {
     const std::size_t start = std::min(line.find_first_not_of(' '), line.size());
     const std::string rest = line.substr(start);
-    const bool of_one_machine = rest.starts_with("server ") || rest.starts_with("user ") ||
-                                rest.starts_with("group ") || rest.starts_with("log /dev/log");
+    const bool of_one_machine =
+        rest.starts_with("server ") || rest.starts_with("user ") || rest.starts_with("group ");
     if (!of_one_machine) kept += line + "\n";
   }
+  replace(kept, "log /dev/log", "log stdout format raw");
   replace(kept, "bind :80\n", "bind " + loopback_address(port) + "\n");
   replace(kept, "inter 1s fastinter 250ms downinter 500ms",
           "inter 200ms fastinter 100ms downinter 200ms");
