@@ -2,7 +2,7 @@
 // `join`. The configuration is the generated one plus the URL of a Slack API server. Each peer can
 // run a different binary. Setup failures throw.
 //
-// Peers are numbered from 0. Only command() is thread-safe.
+// Peers are numbered from 0. Only command() and the accessors of ports are thread-safe.
 #pragma once
 
 #include <array>
@@ -20,6 +20,7 @@
 
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/slack_request.h"
+#include "node/cli/demo/slack.h"
 #include "node/cli/harness/loopback_port.h"
 #include "node/cli/harness/serve_process.h"
 #include "node/os/text_file.h"
@@ -51,6 +52,9 @@ inline std::string checked_output(const std::vector<std::string>& command,
 class Deployment {
  public:
   static constexpr std::array<std::size_t, 3> kPeers = {0, 1, 2};
+  static constexpr const char* kSigningSecret = "signing-secret-for-tests";
+  // The browser of the tests maps this to a peer's port, as a load balancer would.
+  static constexpr const char* kPublicUrl = "https://muster.test";
 
   struct Options {
     std::string api_url;
@@ -58,6 +62,8 @@ class Deployment {
     std::string team = "T1";
     std::string binary = muster_binary();
     std::optional<int> drain_ms;  // Replaces the default, to make stop() faster.
+    bool oauth = false;           // Calls enable_oauth() for every peer.
+    nlohmann::json settings = nlohmann::json::object();  // Merged into every configuration.
   };
 
   // Returns when all peers listen. They may not be linked yet.
@@ -86,9 +92,25 @@ class Deployment {
   void set_bot_token(std::size_t peer, const std::string& token) {
     node::replace_file(dir(peer) + "/bot-token", token).value();
   }
+  void merge_settings(std::size_t peer, const nlohmann::json& patch) {
+    auto settings = nlohmann::json::parse(node::read_text_file(config(peer)).value().text);
+    settings.merge_patch(patch);
+    node::replace_file(config(peer), settings.dump(2)).value();
+  }
+  void enable_oauth(std::size_t peer) {
+    merge_settings(peer, node::cli::write_oauth_settings(dir(peer), kPublicUrl).value());
+  }
 
   [[nodiscard]] const std::string& binary(std::size_t peer) const { return peers_[peer].binary; }
   [[nodiscard]] std::string config(std::size_t peer) const { return dir(peer) + "/config.json"; }
+  [[nodiscard]] std::string dir(std::size_t peer) const { return folder_.path() / name(peer); }
+  [[nodiscard]] pid_t pid(std::size_t peer) const { return peers_[peer].process->pid(); }
+  [[nodiscard]] std::uint16_t public_port(std::size_t peer) const {
+    return peers_[peer].slack_port;
+  }
+  [[nodiscard]] std::vector<std::uint16_t> public_ports() const {
+    return {public_port(0), public_port(1), public_port(2)};
+  }
 
   [[nodiscard]] node::HttpClient public_client(std::size_t peer) const {
     return {"127.0.0.1", peers_[peer].slack_port, Process::kPatience};
@@ -114,15 +136,15 @@ class Deployment {
     return poll_until(accepted, std::chrono::milliseconds(10));
   }
 
-  // Whether every peer is ready, is linked to both others and has the same state hash.
-  [[nodiscard]] bool converged() const {
+  // Whether the `running` peers are ready, are linked to each other and have the same state hash.
+  [[nodiscard]] bool converged(const std::vector<std::size_t>& running = {0, 1, 2}) const {
     std::set<std::string> hashes;
-    for (const std::size_t peer : kPeers) {
+    for (const std::size_t peer : running) {
       const auto status = admin_client(peer).ask("GET", "/status");
       if (!status || status->at("ready") != true) return false;
       std::size_t links = 0;
       for (const auto& other : status->at("peers")) links += other.at("state") == "linked" ? 1 : 0;
-      if (links != kPeers.size() - 1) return false;
+      if (links != running.size() - 1) return false;
       hashes.insert(status->at("state_hash").get<std::string>());
     }
     return hashes.size() == 1;
@@ -136,8 +158,6 @@ class Deployment {
   }
 
  private:
-  static constexpr const char* kSigningSecret = "signing-secret-for-tests";
-
   struct Peer {
     std::string binary;
     std::uint16_t slack_port = 0;
@@ -145,7 +165,6 @@ class Deployment {
   };
 
   static std::string name(std::size_t peer) { return {static_cast<char>('a' + peer)}; }
-  [[nodiscard]] std::string dir(std::size_t peer) const { return folder_.path() / name(peer); }
 
   void create(std::size_t peer) {
     using node::cli::loopback_address;
@@ -168,10 +187,11 @@ class Deployment {
   }
 
   void configure(std::size_t peer) {
-    auto settings = nlohmann::json::parse(node::read_text_file(config(peer)).value().text);
+    if (options_.oauth) enable_oauth(peer);
+    nlohmann::json settings = options_.settings;
     settings["slack"]["api_url"] = options_.api_url;
     if (options_.drain_ms) settings["drain_ms"] = *options_.drain_ms;
-    node::replace_file(config(peer), settings.dump(2)).value();
+    merge_settings(peer, settings);
     node::replace_file(dir(peer) + "/signing-secret", kSigningSecret).value();
     set_bot_token(peer, options_.bot_token);
   }

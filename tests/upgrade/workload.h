@@ -27,5 +27,7 @@ class UpgradeWorkload {
 
 std::unique_ptr<UpgradeWorkload> incident_workload(const Deployment& cluster,
                                                    const node::cli::DemoSlack& slack);
+std::unique_ptr<UpgradeWorkload> persona_workload(const Deployment& cluster,
+                                                  node::cli::DemoSlack& slack);
 
 }  // namespace tests

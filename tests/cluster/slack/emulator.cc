@@ -1,11 +1,14 @@
 #include "tests/cluster/slack/emulator.h"
 
+#include <algorithm>
 #include <filesystem>
 #include <stdexcept>
 
 #include "node/cli/harness/loopback_port.h"
 #include "node/net/http_client.h"
 #include "node/os/text_file.h"
+#include "slack/fake/wire.h"
+#include "slack/text/form.h"
 #include "tests/support/deployment.h"
 #include "tests/support/places.h"
 
@@ -15,29 +18,49 @@ namespace {
 constexpr const char* kObserverToken = "xoxb-observer";
 constexpr std::chrono::minutes kInstallTimeout{10};  // Downloading Node on a slow network.
 
-std::string emulator_seed(const SlackEmulator::Tokens& tokens) {
-  nlohmann::json slack = {{"strict_scopes", true}};
+std::string emulator_seed(const SlackEmulator::Tokens& tokens, const nlohmann::json& manifest) {
+  nlohmann::json slack = {{"strict_scopes", true}, {"signing_secret", Deployment::kSigningSecret}};
   slack["users"][0]["name"] = "muster";
   for (const auto& [token, scopes] : tokens) {
     slack["tokens"].push_back({{"token", token}, {"user", "muster"}, {"scopes", scopes}});
   }
+  if (!manifest.is_null()) {
+    const nlohmann::json& oauth = manifest.at("oauth_config");
+    slack["oauth_apps"].push_back({{"name", manifest.at("display_information").at("name")},
+                                   {"client_id", node::cli::kDemoClientId},
+                                   {"client_secret", node::cli::kDemoClientSecret},
+                                   {"redirect_uris", oauth.at("redirect_urls")},
+                                   {"scopes", oauth.at("scopes").at("bot")},
+                                   {"user_scopes", oauth.at("scopes").at("user")}});
+  }
   return nlohmann::json{{"slack", slack}}.dump();
+}
+
+void require_listed(std::string_view scopes, const nlohmann::json& listed) {
+  for (const std::string& scope : slack::fake::split_list(scopes, ", ")) {
+    if (std::count(listed.begin(), listed.end(), scope) == 0) {
+      throw std::runtime_error("the manifest lacks the scope " + scope);
+    }
+  }
 }
 
 }  // namespace
 
-SlackEmulator::SlackEmulator(Tokens tokens) {
+SlackEmulator::SlackEmulator(Tokens tokens, const nlohmann::json& manifest) : manifest_(manifest) {
   const auto home = std::filesystem::path(muster_binary()).parent_path() / "slack-emulator";
   checked_output({source_dir() + "/tests/cluster/slack/install_emulator.sh", home},
                  kInstallTimeout);
 
-  tokens[kObserverToken] = {"channels:manage", "channels:history", "pins:read"};
+  tokens[kObserverToken] = {"channels:manage", "channels:history", "pins:read", "users:read",
+                            "users.profile:write"};
   const std::string seed = folder_.path() / "seed.json";
-  node::write_new_file(seed, emulator_seed(tokens)).value();
+  node::write_new_file(seed, emulator_seed(tokens, manifest)).value();
 
   port_ = node::cli::free_loopback_ports(1).value().front();
   const std::string output = folder_.path() / "output";
-  std::vector<std::string> command = {home / "node", home / "node_modules/emulate/dist/index.js"};
+  std::vector<std::string> command = {home / "node", "--import",
+                                      source_dir() + "/tests/cluster/slack/subscriptions.mjs",
+                                      home / "node_modules/emulate/dist/index.js"};
   command.insert(command.end(), {"start", "--service", "slack", "--seed", seed});
   command.insert(command.end(), {"--host", "127.0.0.1", "--port", std::to_string(port_)});
   process_ = node::cli::ChildProcess::start(command, output).value();
@@ -73,6 +96,43 @@ std::vector<SlackEmulator::Message> SlackEmulator::messages(const std::string& c
     found.push_back({ts, message.value("blocks", nlohmann::json()).dump(), pinned.contains(ts)});
   }
   return found;
+}
+
+void SlackEmulator::consent(const node::cli::ConsentRoute& route) const {
+  const auto allow = [&](node::HttpClient& tab, const std::string& target) {
+    auto page = tab.call({"GET", target});
+    if (!page || page->status != 200) return page;
+    // The page's form repeats the query in hidden fields.
+    const std::string query = target.substr(target.find('?') + 1);
+    const auto fields = slack::Form::parse(query).value();
+    const nlohmann::json& scopes = manifest_.at("oauth_config").at("scopes");
+    require_listed(fields.at("scope"), scopes.at("bot"));
+    require_listed(fields.at("user_scope"), scopes.at("user"));
+    return tab.call({"POST",
+                     "/oauth/v2/authorize/callback",
+                     {{"Content-Type", "application/x-www-form-urlencoded"}},
+                     query + "&user_id=" + kUser});
+  };
+  node::cli::walk_consent(route, allow).value();
+}
+
+void SlackEmulator::subscribe(std::uint16_t port) const {
+  const nlohmann::json& wanted = manifest_.at("settings").at("event_subscriptions");
+  const std::string path = slack::fake::url_target(wanted.at("request_url").get<std::string>());
+  call("test.subscribe", {{"url", "http://" + node::cli::loopback_address(port) + path},
+                          {"events", wanted.at("bot_events")}});
+}
+
+nlohmann::json SlackEmulator::deliveries() const {
+  return call("test.deliveries", {}).at("deliveries");
+}
+
+nlohmann::json SlackEmulator::user() const {
+  return call("users.info", {{"user", kUser}}).at("user");
+}
+
+void SlackEmulator::set_profile(const nlohmann::json& fields) const {
+  call("users.profile.set", {{"user", kUser}, {"profile", fields}});
 }
 
 nlohmann::json SlackEmulator::call(const std::string& method, const nlohmann::json& body) const {

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "node/cli/harness/child_process.h"
+#include "node/cli/harness/consent.h"
 #include "tests/support/process.h"
 
 namespace tests {
@@ -19,6 +20,7 @@ namespace tests {
 class SlackEmulator {
  public:
   static constexpr const char* kTeam = "T000000001";
+  static constexpr const char* kUser = "U000000001";  // Its built-in admin.
 
   // The scopes of each bot token. All tokens belong to the same user.
   using Tokens = std::map<std::string, std::set<std::string_view>>;
@@ -30,7 +32,8 @@ class SlackEmulator {
   };
 
   // Installs the emulator under the build folder on first use. Returns when it accepts calls.
-  explicit SlackEmulator(Tokens tokens);
+  // A `manifest` registers that app for OAuth, with the credentials that Deployment uses.
+  explicit SlackEmulator(Tokens tokens, const nlohmann::json& manifest = {});
 
   [[nodiscard]] std::string url() const;
 
@@ -39,10 +42,23 @@ class SlackEmulator {
 
   [[nodiscard]] std::vector<Message> messages(const std::string& channel) const;
 
+  // Follows a consent link as kUser. Refuses scopes that the manifest does not list.
+  void consent(const node::cli::ConsentRoute& route) const;
+
+  // Sends the manifest's events, signed, to the peer on this loopback port.
+  void subscribe(std::uint16_t port) const;
+  // The finished deliveries, each with its "payload" and "status_code".
+  [[nodiscard]] nlohmann::json deliveries() const;
+
+  // Reads kUser, or changes fields of that user's profile.
+  [[nodiscard]] nlohmann::json user() const;
+  void set_profile(const nlohmann::json& fields) const;
+
  private:
   // Calls a method with the test's own token.
-  [[nodiscard]] nlohmann::json call(const std::string& method, const nlohmann::json& body) const;
+  nlohmann::json call(const std::string& method, const nlohmann::json& body) const;
 
+  nlohmann::json manifest_;
   TemporaryFolder folder_;
   std::uint16_t port_ = 0;
   std::optional<node::cli::ChildProcess> process_;

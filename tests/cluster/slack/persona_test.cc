@@ -1,0 +1,74 @@
+// OAuth and a name change on three peer processes, against an independent Slack emulator.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "node/cli/harness/persona_admin.h"
+#include "slack/app_manifest.h"
+#include "tests/cluster/persona/driver.h"
+#include "tests/cluster/slack/emulator.h"
+
+namespace tests {
+namespace {
+
+// The peers have no configured bot token, so every call uses a token from OAuth.
+class EmulatedPersonas : public testing::Test {
+ protected:
+  void SetUp() override {
+    await_convergence(cluster);
+    // With no photo URL and no pair with a picture, the peers have nothing to download.
+    ASSERT_EQ(emulator.user().dump().find("://"), std::string::npos);
+    emulator.subscribe(cluster.public_port(2));
+    emulator.consent({cluster.public_port(0), cluster.public_port(1), node::cli::kInstallLink});
+  }
+
+  void expect_name_after(const nlohmann::json& change, const std::string& name) {
+    emulator.set_profile(change);
+    await(cluster, name, [&] { return emulator.user()["profile"]["display_name"] == name; });
+    await_idle();
+  }
+
+  void await_idle() {
+    await(cluster, "an empty queue", [&] { return cluster.converged() && !persona.queued(); });
+    EXPECT_EQ(persona.entry()["state"], "active");
+    EXPECT_EQ(persona.entry()["error"], "");
+  }
+
+  SlackEmulator emulator{{}, slack::app_manifest({.public_url = Deployment::kPublicUrl})};
+  Deployment cluster{
+      {.api_url = emulator.url(),
+       .team = SlackEmulator::kTeam,
+       .oauth = true,
+       .settings = {
+           {"slack", {{"bot_token_file", nullptr}, {"workspaces", {SlackEmulator::kTeam}}}}}}};
+  node::cli::AdminClient admin = cluster.admin_client(0);
+  node::cli::PersonaAdmin persona{admin, SlackEmulator::kTeam, SlackEmulator::kUser};
+};
+
+TEST_F(EmulatedPersonas, TheInstalledBotTokenPostsABoard) {
+  const std::string channel = emulator.create_channel("outage");
+  ASSERT_TRUE(cluster.command(2, channel, "add restart the database"));
+  await(cluster, "a board", [&] { return !emulator.messages(channel).empty(); });
+  EXPECT_NE(emulator.messages(channel)[0].blocks.find("restart the database"), std::string::npos);
+}
+
+TEST_F(EmulatedPersonas, AStatusChangesTheNameAndItsEchoIsNotTakenForTheUsersOwn) {
+  const std::string own = emulator.user()["profile"]["display_name"];
+  persona.onboard({{":palm_tree:", "Zoë & co (away)"}, {":pizza:", "At lunch"}}).value();
+  emulator.consent({cluster.public_port(1), cluster.public_port(2)});
+  await_idle();
+  expect_name_after({{"status_emoji", ":palm_tree:"}}, "Zoë & co (away)");
+  expect_name_after({{"status_emoji", ":pizza:"}}, "At lunch");
+  expect_name_after({{"status_emoji", ""}}, own);
+
+  // Each status causes one call, and the echo of that call causes none.
+  std::vector<std::string> names;
+  for (const auto& delivery : emulator.deliveries()) {
+    EXPECT_EQ(delivery.at("status_code"), 200);
+    names.push_back(delivery.at("/payload/event/user/profile/display_name"_json_pointer));
+  }
+  EXPECT_THAT(names, testing::UnorderedElementsAre(own, "Zoë & co (away)", "Zoë & co (away)",
+                                                   "At lunch", "At lunch", own));
+}
+
+}  // namespace
+}  // namespace tests
