@@ -64,7 +64,7 @@ class DemoSlack {
   // The modal that the user sees, or null.
   [[nodiscard]] nlohmann::json modal(const std::string& user) const;
 
-  // Submits that modal. `send` takes the request's body to a peer. An error is one that the user sees.
+  // Submits that modal. `send` takes the body to a peer. Returns any error that the user sees.
   using Send = std::function<crdt::Result<HttpAnswer>(const std::string& body)>;
   [[nodiscard]] crdt::Result<void> submit_modal(const std::string& user,
                                                 const slack::fake::ModalInput& input,
