@@ -161,7 +161,8 @@ class BoardFeature final : public Feature {
       if (failure != record.failures.end()) channel.failures.push_back(failure->second);
     }
     for (const BoardStep& step : steps) {
-      if (may_start_or_wait(context, id, record, step)) return start(context, id, *state, step);
+      if (may_start_or_wait(context, id, record, step))
+        return start_step(context, id, *state, step);
     }
     const bool warns = state->goal.partitioned && record.shown && record.shown->split;
     // Work that can wait indefinitely must not fill the table and block new changes.
@@ -194,8 +195,8 @@ class BoardFeature final : public Feature {
     return at <= now;
   }
 
-  void start(FeatureContext& context, const ChannelId& id, const BoardState& state,
-             const BoardStep& step) {
+  void start_step(FeatureContext& context, const ChannelId& id, const BoardState& state,
+                  const BoardStep& step) {
     schedule_.cancel(id);
     const auto done = [this, &context, id](const auto& outcome) {
       completed(context, id, outcome);

@@ -132,9 +132,11 @@ ProfileState ProfileHistory::state(crdt::WallTime until) const {
   for (const auto& [key, sighting] : sightings) {
     if (sighting.time <= folded || sighting.time > until || is_superseded(*this, key, sighting))
       continue;
-    if (sighting.emoji != state.emoji || state.time == crdt::WallTime{})
+    const bool expired = state.expires > state.time && state.expires <= sighting.time;
+    if (expired || sighting.emoji != state.emoji || state.time == crdt::WallTime{})
       state.emoji_since = sighting.time;
     state.emoji = sighting.emoji;
+    state.expires = sighting.expires;
     for (const Half half : {kName, kPhoto}) advance_half(*this, state, half, sighting);
     state.time = sighting.time;
   }

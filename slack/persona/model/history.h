@@ -105,12 +105,13 @@ struct HalfState {
 struct ProfileState {
   crdt::WallTime time;  // Of the last sighting included.
   std::string emoji;
+  crdt::WallTime expires;
   crdt::WallTime emoji_since;
   std::array<HalfState, 2> halves;
   std::set<std::string> echoed;  // Keys of the writes that have appeared. Not stored.
 
   static auto fields(auto& self) {
-    return std::tie(self.time, self.emoji, self.emoji_since, self.halves[kName],
+    return std::tie(self.time, self.emoji, self.expires, self.emoji_since, self.halves[kName],
                     self.halves[kPhoto]);
   }
 };

@@ -82,6 +82,18 @@ TEST(PersonaHistory, ALateEventOnAWholeSecondStaysLate) {
   EXPECT_GT(change_time(callback, {}, time + 460ms), time + 460ms);
 }
 
+TEST(PersonaHistory, AStatusThatExpiredUnseenAndIsSetAgainAppliesAgain) {
+  NameStory story;
+  story.profile.emoji = ":a:";
+  story.profile.expires = story.profile.time + 1min;
+  story.report(0s);
+  story.profile.values[kName] = "Own 1";
+  story.report(10s);
+  story.profile.expires = {};
+  story.report(2min);
+  EXPECT_EQ(story.profile.values[kName], "Persona A");
+}
+
 TEST(PersonaHistory, ReadsAnExpiryBeyond32BitsAndKeepsOmittedFields) {
   NameStory story;
   story.report(0s);
