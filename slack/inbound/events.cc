@@ -47,6 +47,10 @@ Request parse_callback(const json& envelope, std::string_view body, crdt::WallTi
   const std::string_view occasion =
       callback.event_id.empty() ? body : std::string_view(callback.event_id);
   callback.id = crdt::request_id_of({callback.api_app_id, installation, occasion});
+  // On Enterprise Grid, the envelope can name another workspace than the one that has the app.
+  for (const json& authorization : child(envelope, "authorizations")) {
+    if (auto team = string_at(authorization, "team_id"); !team.empty()) callback.team_id = team;
+  }
   return callback;
 }
 

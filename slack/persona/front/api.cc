@@ -1,8 +1,9 @@
 #include "slack/persona/front/api.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "slack/feature/token_store.h"
+#include "slack/persona/front/overview.h"
 #include "slack/persona/input/emoji.h"
 #include "slack/persona/model/picture_document.h"
 #include "slack/text/ascii.h"
@@ -128,8 +129,24 @@ void PersonaApi::onboard(const Call& call) {
   with_team(team, call.respond,
             [this, request = std::move(request)](const std::string& found) mutable {
               request.file.team = found;
-              onboarding_.submit(std::move(request));
+              submit_if_allowed(std::move(request));
             });
+}
+
+// Catches a mistyped team. It does not refuse one that may belong to a listed organization.
+void PersonaApi::submit_if_allowed(OnboardRequest request) {
+  const auto& listed = context_.settings().workspaces;
+  const bool in_organization =
+      std::ranges::any_of(listed, [](const auto& id) { return id.starts_with('E'); });
+  if (in_organization || (listed.empty() && !context_.settings().oauth()))
+    return onboarding_.submit(std::move(request));
+  const std::string team = request.file.team;
+  workspaces_.check_allowed({team}, [this, team, request = std::move(request)](
+                                        const crdt::Result<bool>& allowed) mutable {
+    if (!allowed || *allowed) return onboarding_.submit(std::move(request));
+    request.respond(error_response(
+        400, team + " may not use this cluster; check the id, or add it to slack.workspaces"));
+  });
 }
 
 void PersonaApi::upload_picture(const Call& call) {
@@ -168,12 +185,16 @@ RouteResponse PersonaApi::store_upload(const Account& account, const std::string
 RouteResponse PersonaApi::remove(const Call& call) {
   if (call.user.empty()) return error_response(400, "the parameter user is required");
   const Account account{call.team, call.user};
-  const bool connected = !TokenStore(context_).access_token(account).empty();
+  const auto current = store_.user(account);
+  if (!current) return not_stored();
+  const Overview overview(context_, account, *current);
+  const bool connected = overview.connected;
   bool found = false;
   const bool stored = store_.update(account, [&](User& user) {
     found = call.emoji.empty() ? connected || user.mode != Mode::kAbsent
                                : user.pairs.erase(call.emoji) > 0;
-    if (found && call.emoji.empty()) user.disconnect();
+    if (found && call.emoji.empty())
+      user.disconnect({overview.now, user.mode == Mode::kDisconnecting});
   });
   if (!stored) return not_stored();
   if (found) return json_response({{"team", call.team}, {"user", call.user}});

@@ -35,6 +35,7 @@ class PersonaApi {
                  const std::function<void(const std::string&)>& proceed);
   void onboard_as_admin(std::string_view token, const Call& call);
   void onboard(const Call& call);
+  void submit_if_allowed(OnboardRequest request);
   void upload_picture(const Call& call);
   [[nodiscard]] RouteResponse store_upload(const Account& account, const std::string& emoji,
                                            const Picture& picture);

@@ -5,14 +5,16 @@
 namespace slack::persona {
 
 Overview::Overview(FeatureContext& context, const Account& account, const User& shown)
-    : user(shown), consent_link(consent_url(context.settings(), account.installation)) {
+    : user(shown),
+      now(context.slack_time()),
+      consent_link(consent_url(context.settings(), account.installation)) {
   const auto tokens = TokenStore(context).read(account);
   if (!tokens)
     problems.push_back({.text = "Muster cannot use your token: " + tokens.error().message + '.'});
   connected = tokens && tokens->token;
-  if (connected)
-    problems =
-        profile_problems(user, plan_profile(user, tokens->token->granted, context.slack_time()));
+  if (!connected) return;
+  now = std::max(now, tokens->token->granted);
+  problems = profile_problems(user, plan_profile(user, tokens->token->granted, now));
 }
 
 std::string_view Overview::state() const {

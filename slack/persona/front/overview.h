@@ -17,6 +17,7 @@ struct Overview {
 
   const User& user;
   bool connected = false;
+  crdt::WallTime now;        // Slack's time, and not before the user's consent.
   std::string consent_link;  // Empty if OAuth is not set up.
   std::vector<Problem> problems;
 };

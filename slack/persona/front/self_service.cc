@@ -25,6 +25,17 @@ constexpr std::string_view kPersonaHelp =
     "`/persona disconnect` restores your profile and deletes your pairs, pictures and token.\n"
     "`/persona token` gives workspace admins a token for onboarding other users.";
 
+// The request was already acknowledged, and the bot need not be in its channel.
+void report_modal_failure(FeatureContext& context, const Account& account,
+                          const ApiOutcome& outcome) {
+  const std::string reason = outcome.error + (outcome.scope.empty() ? "" : ": " + outcome.scope);
+  context.warn("cannot show a modal to " + account.name() + ": " + reason);
+  const std::string text = "Slack did not show Muster's form (" + escape(reason) +
+                           "). Please try again, and tell your Muster operator if this continues.";
+  context.call({account.installation, kPostMessage},
+               json_text({{"channel", account.user}, {"text", text}}), {});
+}
+
 // One request. A button runs the same verbs as the command, but answers in a modal.
 class Dialogue {
  public:
@@ -53,12 +64,13 @@ class Dialogue {
     if (removes) return remove(argument);
     if (verb == "edit") return edit(argument);
     if (verb == "help") return say(kPersonaHelp);
+    if (verb == "disconnect" && to_lower(argument) == "anyway") return disconnect(true);
     // `/persona disconnect @ann` must not disconnect its sender.
     if (argument.empty()) {
       if (verb.starts_with(':')) return edit(verb);
       if (verb == "pause" || verb == "resume") return set_paused(verb == "pause");
       if (verb == "connect") return connect();
-      if (verb == "disconnect") return disconnect();
+      if (verb == "disconnect") return disconnect(false);
       if (verb == "token") return say(describe_admin_ticket(context_, *command_in(request_)));
     }
     return say("I don't recognize that command, so nothing was changed.\n" +
@@ -87,6 +99,7 @@ class Dialogue {
     if (user_.mode != Mode::kActive && user_.mode != Mode::kPaused)
       return say("You have no pairs. Type /persona add to create one.");
     user_.mode = paused ? Mode::kPaused : Mode::kActive;
+    user_.refusals.clear();
     return say(paused ? "Paused. Your profile shows your own name and photo until you resume."
                       : "Resumed. Your name and picture follow your status emoji again.");
   }
@@ -99,11 +112,17 @@ class Dialogue {
     return {.reply = Message{text, {{BlockKind::kSection, text}}}};
   }
 
-  Outcome disconnect() {
+  Outcome disconnect(bool anyway) {
     const bool connected = overview().connected;
     if (!connected && user_.mode == Mode::kAbsent)
       return say("Muster has no persona data about you.");
-    user_.disconnect();
+    if (!connected && !anyway && shows_persona(user_.history)) {
+      return say(
+          "Your profile still shows a pair, and Muster has no access to it. To get your own name "
+          "and photo back, type /persona connect and then disconnect. To delete the saved copies "
+          "instead, type /persona disconnect anyway");
+    }
+    user_.disconnect({overview().now, anyway});
     return say(connected ? "Disconnecting. Muster restores your own name and photo, and then "
                            "deletes your pairs, pictures and token."
                          : "Muster is deleting your pairs and pictures. It has no access to your "
@@ -135,9 +154,9 @@ class Dialogue {
         updates ? press_->view_id : command_in(request_)->trigger_id;
     context_.call_soon({account_.installation, updates ? kUpdateView : kOpenView},
                        json_text(arguments),
-                       [&context = context_, name = account_.name()](const ApiOutcome& outcome) {
-                         if (outcome.verdict == ApiVerdict::kDone) return;
-                         context.warn("cannot show a modal to " + name + ": " + outcome.error);
+                       [&context = context_, account = account_](const ApiOutcome& outcome) {
+                         if (outcome.verdict != ApiVerdict::kDone)
+                           report_modal_failure(context, account, outcome);
                        });
     return {};
   }

@@ -59,10 +59,11 @@ void advance_half(const ProfileHistory& history, ProfileState& state, Half half,
   HalfState& current = state.halves[half];
   const std::string& value = sighting.values[half];
   if (state.time != crdt::WallTime{} && value == current.value) return;
+  const std::size_t echoes = state.echoed.size();
   const auto content = explain(history, state, half, sighting);
-  if (!content && value == current.previous && sighting.time <= current.read_until &&
-      !sighting.from_read())
-    return;
+  const bool predates_read =
+      !sighting.from_read() && sighting.time <= current.read_until && value == current.previous;
+  if (predates_read && state.echoed.size() == echoes) return;
   current.previous = std::exchange(current.value, value);
   current.read_until = state.time == crdt::WallTime{} ? state.time : sighting.read_until;
   current.written = content.has_value();

@@ -48,7 +48,8 @@ void plan_half(const ProfileHistory& history, Half half, const std::string& pers
       last != nullptr && last->confirmed && last->fingerprint.empty() && last->value == state.value;
   if (unseen || (in_place && (state.written || !persona.empty()))) shown = last->content;
   const std::string& goal = persona.empty() ? *own : persona;
-  const bool overridden_by_hand = !unseen && !state.written && state.content == goal &&
+  const bool overridden_by_hand = !unseen && !state.written &&
+                                  (state.content == goal || state.own_expected == goal) &&
                                   state.own_since > plan.state.emoji_since;
   if (shown == goal || overridden_by_hand) return;
   plan.writes[half] = {.half = half,
@@ -59,6 +60,13 @@ void plan_half(const ProfileHistory& history, Half half, const std::string& pers
 }
 
 }  // namespace
+
+bool shows_persona(const ProfileHistory& history) {
+  if (history.sightings.empty()) return false;
+  ProfilePlan restore{history.state()};
+  for (const Half half : {kName, kPhoto}) plan_half(history, half, "", restore);
+  return restore.writes[kName] || restore.writes[kPhoto];
+}
 
 ProfilePlan plan_profile(const User& user, crdt::WallTime granted, crdt::WallTime now) {
   ProfilePlan plan{user.history.state()};

@@ -24,6 +24,9 @@ struct ProfilePlan {
   }
 };
 
+// Whether the profile, as last seen, differs from the user's own because of Muster.
+[[nodiscard]] bool shows_persona(const ProfileHistory& history);
+
 // `granted` identifies the user's current token. `now` is Slack's time.
 [[nodiscard]] ProfilePlan plan_profile(const User& user, crdt::WallTime granted,
                                        crdt::WallTime now);

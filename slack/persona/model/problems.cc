@@ -14,6 +14,8 @@ Problem refusal_problem(const std::string& topic, const Refusal& refusal) {
   const char* advice = access ? "Please connect your profile again."
                               : "Check your pairs with /persona, or ask a workspace admin whether "
                                 "profile changes are allowed.";
+  if (refusal.restores && !access)
+    advice = "Muster keeps your own name and photo, and will try again.";
   return {access ? "access" : topic,
           access ? std::to_string(refusal.granted.time_since_epoch().count()) : refusal.error,
           "Slack refused to " + action + " (" + refusal.error + "). " + advice, access};
@@ -33,6 +35,13 @@ std::vector<Problem> profile_problems(const User& user, const ProfilePlan& plan)
     const Problem problem = refusal_problem(topic, refusal);
     const auto same_topic = [&](const Problem& other) { return other.topic == problem.topic; };
     if (std::ranges::none_of(problems, same_topic)) problems.push_back(problem);
+  }
+  if (user.mode == Mode::kDisconnecting && !user.disconnection.anyway && !user.refusals.empty() &&
+      shows_persona(user.history)) {
+    problems.push_back(
+        {"disconnection", "",
+         "Muster will finish disconnecting when it has restored your profile. To delete your data "
+         "and token without that, type /persona disconnect anyway"});
   }
   if (!plan.photo_error.empty()) {
     problems.push_back(
@@ -60,8 +69,9 @@ Problem missing_consent(const User& user) {
           last_grant == 0
               ? "Muster can change your name and picture to match your status emoji. Type /persona "
                 "to see your pairs. Nothing changes until you connect your profile."
-              : "Muster no longer has access to your profile. Connect it again to keep using your "
-                "pairs, or type /persona disconnect to delete them.",
+              : "Muster no longer has access to your profile, so it can neither apply your pairs "
+                "nor restore your own name and photo. Connect it again, or type /persona "
+                "disconnect to leave.",
           true};
 }
 

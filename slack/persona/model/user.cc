@@ -25,6 +25,7 @@ void visit_maps(auto& user, const auto& visit) {
 std::map<std::string, crdt::Bytes> leaves_of(const User& user) {
   std::map<std::string, crdt::Bytes> leaves;
   if (user.mode != Mode::kAbsent) leaves["mode"] = pack(user.mode);
+  if (user.mode == Mode::kDisconnecting) leaves["disconnection"] = pack(user.disconnection);
   if (user.request.queue != Queue::kNone) leaves["request"] = pack(user.request);
   for (const auto& [emoji, pair] : user.pairs) {
     const std::string path = crdt::child_path("pair", emoji);
@@ -111,9 +112,10 @@ UserEntry User::exported(bool prefer_stored) const {
     if (!pair.picture.hash.empty() && (prefer_stored || picture.empty())) {
       picture = std::string(kStoredScheme) + pair.picture.hash;
     }
-    const bool has_source = pair.incoming && !is_in_slack(pair.incoming->origin);
-    if (has_source && (picture.empty() || pair.incoming->error.empty()))
-      picture = pair.incoming->url;
+    if (const auto& incoming = pair.incoming; incoming && !is_in_slack(incoming->origin)) {
+      const bool only_source = picture.empty() && incoming->origin == PictureOrigin::kOperator;
+      if (incoming->error.empty() || only_source) picture = incoming->url;
+    }
     if (!pair.name.empty() || !picture.empty()) entry[emoji] = {pair.name, picture};
   }
   return entry;
@@ -123,7 +125,8 @@ void User::enroll() {
   if (mode != Mode::kPaused) mode = Mode::kActive;
 }
 
-void User::disconnect() {
+void User::disconnect(Disconnection how) {
+  disconnection = how;
   mode = Mode::kDisconnecting;
   pairs.clear();
   refusals.clear();
@@ -145,6 +148,8 @@ User read_user(const crdt::Document& document) {
   if (const auto* leaf = document.winner("mode")) user.mode = unpack<Mode>(leaf->value);
   if (const auto* leaf = document.winner("request"))
     user.request = unpack<QueuedRequest>(leaf->value);
+  if (const auto* leaf = document.winner("disconnection"))
+    user.disconnection = unpack<Disconnection>(leaf->value);
   read_pairs(document, user);
   visit_maps(user, [&]<class Value>(std::string_view prefix, std::map<std::string, Value>& map) {
     crdt::for_each_below(document, prefix, [&](const auto& path, auto, std::string_view key) {

@@ -63,15 +63,23 @@ struct QueuedRequest {
   }
 };
 
+struct Disconnection {
+  crdt::WallTime time{};  // A consent after this time stays valid.
+  bool anyway = false;    // Deletes the saved profile even if it cannot be restored.
+
+  static auto fields(auto& self) { return std::tie(self.time, self.anyway); }
+};
+
 // A call that Slack refused. It is not repeated until one of the first three fields differs.
 struct Refusal {
   std::string content;
   crdt::WallTime emoji_since;
   crdt::WallTime granted;
+  bool restores = false;  // The sweep lifts it, so that a persona does not stay for good.
   std::string error;
 
   static auto fields(auto& self) {
-    return std::tie(self.content, self.emoji_since, self.granted, self.error);
+    return std::tie(self.content, self.emoji_since, self.granted, self.restores, self.error);
   }
 };
 
@@ -86,6 +94,7 @@ struct User {
   Mode mode = Mode::kAbsent;
   std::map<std::string, Pair> pairs;  // By emoji, or kDefaultPair.
   QueuedRequest request;
+  Disconnection disconnection;  // For Mode::kDisconnecting.
   ProfileHistory history;
   std::map<std::string, Refusal> refusals;
   std::map<std::string, std::string> told;    // By topic: the cause of the last direct message.
@@ -99,7 +108,7 @@ struct User {
 
   // Onboards the user if necessary, and cancels a disconnection.
   void enroll();
-  void disconnect();
+  void disconnect(Disconnection how);
 };
 
 // Has the pair's picture fetched from `source`, unless it already came from there.

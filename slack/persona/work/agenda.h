@@ -28,6 +28,7 @@ struct Attempts {
   bool running = false;
   int failures = 0;
   crdt::Instant retry_at = crdt::Instant::min();
+  std::string error{};  // Of the last failure.
 
   // Returns the number of consecutive failures.
   int fail(crdt::Instant now) {

@@ -10,6 +10,8 @@ constexpr std::chrono::seconds kFreshFor{5};
 constexpr std::chrono::seconds kEchoTimeout{15};
 constexpr std::chrono::seconds kSweepPause{2};  // A third of the budget for users.profile.get.
 constexpr std::size_t kNamesPerMinute = 9;      // Slack allows ten changes to one profile.
+constexpr int kFailuresUntilStuck = 5;          // About half a minute.
+constexpr std::size_t kStuckUsersShown = 3;
 
 // Counts how often in a row the same content was written, as when two owners disagree.
 int repetitions(const ProfileHistory& history, const ProfileWrite& write) {
@@ -27,6 +29,29 @@ bool Applier::calling(const Account& account) const {
   if (found == progress_.end()) return false;
   const Progress& progress = found->second;
   return progress.read.running || progress.writes[kName].running || progress.writes[kPhoto].running;
+}
+
+const Attempts* Applier::Progress::stuck() const {
+  for (const Attempts* attempts : {&read, &writes[kName], &writes[kPhoto]}) {
+    if (attempts->failures >= kFailuresUntilStuck) return attempts;
+  }
+  return nullptr;
+}
+
+bool Applier::stuck(const Account& account) const {
+  const auto found = progress_.find(account);
+  return found != progress_.end() && found->second.stuck() != nullptr;
+}
+
+std::map<std::string, std::string> Applier::errors() const {
+  std::map<std::string, std::string> errors;
+  for (const auto& [account, progress] : progress_) {
+    const Attempts* attempts = progress.stuck();
+    if (attempts != nullptr && errors.size() < kStuckUsersShown &&
+        bench_.agenda.owns(account.installation))
+      errors[account.name()] = attempts->error;
+  }
+  return errors;
 }
 
 Applier::Progress& Applier::progress_of(const Account& account) {
@@ -50,12 +75,16 @@ void Applier::advance(const Turn& turn) {
     progress_.erase(turn.account);
     return;
   }
-  if (turn.user.request.queue == Queue::kDeadLetter) return;
+  if (turn.user.request.queue == Queue::kDeadLetter && turn.user.mode == Mode::kActive) return;
   if (turn.plan.must_read) return read(turn, kGetProfile);
-  for (const auto& write : turn.plan.writes) {
-    if (!write) continue;
+  for (const Half half : {kName, kPhoto}) {
+    const auto& write = turn.plan.writes[half];
+    if (!write) {
+      if (!turn.plan.save_photo) progress.writes[half].failures = 0;
+      continue;
+    }
     // The photo waits for the name, unless the name keeps failing.
-    if (try_write(turn, *write) || progress.writes[write->half].failures == 0) return;
+    if (try_write(turn, *write) || progress.writes[half].failures == 0) return;
   }
   watch(turn);
 }
@@ -110,6 +139,7 @@ bool Applier::try_write(const Turn& turn, const ProfileWrite& write) {
   };
   if (!calls_.write(turn, write, attempts, done)) {
     attempts.fail(bench_.now());
+    attempts.error = "the picture has not reached this peer";
     agenda.wake(account);
     return false;
   }

@@ -17,6 +17,10 @@ class Applier {
   // Starts the user's next call, or registers what it waits for.
   void advance(const Turn& turn);
   [[nodiscard]] bool calling(const Account& account) const;
+  // Whether a call has failed so often that the user should stop occupying the queue.
+  [[nodiscard]] bool stuck(const Account& account) const;
+  // Returns the errors of a few stuck users, by account name.
+  [[nodiscard]] std::map<std::string, std::string> errors() const;
   // Returns whether the profile was seen within the last few seconds. If not, has it read.
   // REQUIRES a token and !calling().
   [[nodiscard]] bool refresh(const Turn& turn);
@@ -30,6 +34,8 @@ class Applier {
     std::optional<crdt::Instant> verify_at;
     crdt::Instant sweep_at;
     std::vector<crdt::Instant> recent_names;  // When the last few names were written.
+
+    [[nodiscard]] const Attempts* stuck() const;
   };
 
   [[nodiscard]] Progress& progress_of(const Account& account);

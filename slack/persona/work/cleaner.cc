@@ -17,9 +17,7 @@ bool is_unsettled(const Turn& turn, crdt::WallTime now) {
     return !entry.second.confirmed && !turn.plan.state.echoed.contains(entry.first) &&
            now < entry.second.after + kLateCallMax;
   };
-  const auto may_lift = [](const auto& entry) { return may_clear(entry.second.error); };
-  return std::ranges::any_of(turn.user.history.writes, may_land) ||
-         std::ranges::any_of(turn.user.refusals, may_lift);
+  return std::ranges::any_of(turn.user.history.writes, may_land);
 }
 
 }  // namespace
@@ -30,8 +28,9 @@ void Cleaner::advance(const Turn& turn, bool told) {
   if (mode == Mode::kDisconnecting && !restored(turn, told)) return;
   departures_.erase(turn.account);
   if (mode != Mode::kDisconnecting && mode != Mode::kAbsent) return;
-  if (turn.token && !(bench_.tokens.revoke(turn.account, turn.token->granted) &&
-                      bench_.tokens.erase(turn.account))) {
+  const bool withdrawn = turn.token && turn.token->granted <= turn.user.disconnection.time;
+  if (withdrawn && !(bench_.tokens.revoke(turn.account, turn.token->granted) &&
+                     bench_.tokens.erase(turn.account))) {
     return bench_.agenda.wake_after(turn.account, kRepairWait);
   }
   // For an absent user, this removes what another peer wrote during the disconnection.
@@ -40,6 +39,7 @@ void Cleaner::advance(const Turn& turn, bool told) {
 }
 
 bool Cleaner::restored(const Turn& turn, bool told) {
+  if (!turn.user.disconnection.anyway && shows_persona(turn.user.history)) return false;
   if (!turn.token) return true;
   FeatureContext& context = bench_.context;
   const Departure started{context.log_head(), bench_.now() + kDisconnectWaitMax};

@@ -14,6 +14,11 @@ constexpr std::chrono::seconds kMessagePause{1};
 constexpr std::chrono::seconds kPauseAfterFailure{10};
 constexpr std::chrono::minutes kReinstallCheck{10};
 
+bool blocks_all_messages(const ApiOutcome& outcome) {
+  return outcome.verdict == ApiVerdict::kNoAccess || outcome.verdict == ApiVerdict::kMissingScope ||
+         outcome.error == "messages_tab_disabled" || may_clear(outcome.error);
+}
+
 std::string message_arguments(const Account& account, const std::string& text,
                               const std::string& link) {
   nlohmann::json blocks = nlohmann::json::array({kit::section(text)});
@@ -63,8 +68,7 @@ void Notifier::send(const Account& account, const Problem& problem) {
   if (!bench_.store.update(account, [&](User& user) { user.told[problem.topic] = problem.cause; }))
     return;
   const auto sent = [this, account, topic = problem.topic](const ApiOutcome& outcome) {
-    const bool no_access =
-        outcome.verdict == ApiVerdict::kNoAccess || outcome.verdict == ApiVerdict::kMissingScope;
+    const bool no_access = blocks_all_messages(outcome);
     if (no_access) errors_[account.installation] = outcome.error;
     if (outcome.verdict == ApiVerdict::kDone) {
       errors_.erase(account.installation);

@@ -44,14 +44,19 @@ void ProfileCalls::read(const Turn& turn, bool sweep, Attempts& attempts, const 
                                                                 const ApiOutcome& outcome) {
     if (outcome.verdict != ApiVerdict::kDone) return;
     Sighting sighting = read_sighting(child(outcome.json(), "profile"), user);
-    // The time errs on the early side, so that the read cannot hide a newer event.
-    const auto uncertainty = bench_.now() - sent + std::chrono::seconds(1);
+    // The time errs on the early side, so that the read cannot hide a newer event. It is rounded
+    // down because the fraction of an event_ts can be a counter.
+    const crdt::WallTime date = outcome.date.value_or(known);
+    const crdt::WallTime earliest =
+        std::chrono::floor<std::chrono::seconds>(date - (bench_.now() - sent));
     sighting.time =
-        std::max(known + std::chrono::microseconds(1), outcome.date.value_or(known) - uncertainty);
+        std::max({known + std::chrono::microseconds(1), earliest, std::min(granted, date)});
     sighting.granted = granted;
     sighting.read_until = outcome.date ? *outcome.date + std::chrono::seconds(1) : sighting.time;
     if (sweep) {
-      std::erase_if(user.refusals, [](const auto& entry) { return may_clear(entry.second.error); });
+      std::erase_if(user.refusals, [](const auto& entry) {
+        return entry.second.restores || may_clear(entry.second.error);
+      });
       if (sighting.shows_same(user.history.latest())) return;
       bench_.context.count("persona_sweep_repairs");
     }
@@ -63,7 +68,7 @@ void ProfileCalls::read(const Turn& turn, bool sweep, Attempts& attempts, const 
 
 bool ProfileCalls::write(const Turn& turn, ProfileWrite write, Attempts& attempts,
                          const Done& done) {
-  Call call{method_for(write), "{}", kHalfTopics[write.half], write.content};
+  Call call{method_for(write), "{}", kHalfTopics[write.half], write.content, {}, write.restores};
   if (call.method == kSetProfile) {
     call.arguments = json_text({{"profile", {{"display_name", write.content}}}});
   } else if (call.method == kSetPhoto) {
@@ -88,7 +93,8 @@ bool ProfileCalls::write(const Turn& turn, ProfileWrite write, Attempts& attempt
 void ProfileCalls::send(const Turn& turn, Call call, Attempts& attempts, const Done& done) {
   const Account account = turn.account;
   const CallTarget target{account.installation, call.method, {}, turn.token->access};
-  const Refusal refusal{call.content, turn.plan.state.emoji_since, turn.token->granted};
+  const Refusal refusal{call.content, turn.plan.state.emoji_since, turn.token->granted,
+                        call.restores};
   const TraceId trace = turn.user.request.trace;
   std::string arguments = std::exchange(call.arguments, {});
   const auto completed = [=, this, &attempts](const ApiOutcome& outcome) {
@@ -98,6 +104,7 @@ void ProfileCalls::send(const Turn& turn, Call call, Attempts& attempts, const D
     if (!succeeded && outcome.verdict != ApiVerdict::kRateLimited) {
       bench_.context.log(
           trace, std::string(call.method) + " for " + account.name() + " failed: " + outcome.error);
+      attempts.error = outcome.error;
       const bool exhausted = attempts.fail(bench_.now()) >= kRefusalsUntilFinal;
       const bool revoked = bench_.tokens.erase_if_revoked(account, target.token, outcome);
       // An expired token is about to be rotated or deleted.

@@ -32,6 +32,7 @@ class ProfileCalls {
     std::string topic;    // Under which a refusal is stored.
     std::string content;  // To which a refusal applies.
     std::function<void(User&, const ApiOutcome&)> record;
+    bool restores = false;
   };
 
   void send(const Turn& turn, Call call, Attempts& attempts, const Done& done);

@@ -39,7 +39,9 @@ std::optional<crdt::Instant> Worker::tick() {
 
 Backlog Worker::backlog() const {
   const Directory::Totals totals = bench_.store.directory().totals();
-  return {totals.requests + totals.dead_letters, notifier_.errors(), {}};
+  Backlog backlog{totals.requests + totals.dead_letters, notifier_.errors(), {}};
+  backlog.refused.merge(applier_.errors());
+  return backlog;
 }
 
 void Worker::examine(const Account& account) {
@@ -63,13 +65,17 @@ void Worker::examine(const Account& account) {
   if (!applier_.calling(account)) photo_saver_.advance(turn);
   applier_.advance(turn);
   importer_.advance(turn);
-  if (request.queue != Queue::kNone && turn.plan.done() && !applier_.calling(account))
-    finish_request(turn);
+  if (request.queue != Queue::kNone && !applier_.calling(account)) finish_request(turn);
   cleaner_.advance(turn, turn.user.mode == Mode::kAbsent || notifier_.advance(turn));
 }
 
+// The calls for a stuck user continue, but must not keep the dead letters waiting.
 void Worker::finish_request(const Turn& turn) {
+  if (!turn.plan.done() && !applier_.stuck(turn.account)) return;
   if (!bench_.store.update(turn.account, [](User& user) { user.request = {}; })) return;
+  if (!turn.plan.done())
+    return bench_.context.log(turn.user.request.trace,
+                              "retrying " + turn.account.name() + " outside the queue");
   const std::chrono::duration<double, std::milli> took = bench_.context.now().wall - turn.since;
   bench_.context.sample(Metric::kRequestLifecycle, std::max(took.count(), 0.0));
   bench_.context.log(turn.user.request.trace,

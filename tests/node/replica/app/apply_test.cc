@@ -88,6 +88,13 @@ TEST_F(PersonaApply, KeepsChangesByHandAndRestoresThemLater) {
   EXPECT_EQ(status(""), changed);
 }
 
+TEST_F(PersonaApply, KeepsAChangeByHandWhenThePairEqualsTheOwnName) {
+  onboard("U1", {{"default", {{"name", "Ann"}}}});
+  slack.users().set_name(now(), "U1", "Ann Smith");
+  run();
+  EXPECT_EQ(profile().first, "Ann Smith");
+}
+
 TEST_F(PersonaApply, ReadsBeforeOverwritingAChangeWhoseEventWasLost) {
   status(":palm_tree:");
   slack.users().set_name(now(), "U1", "Annie");
@@ -154,6 +161,19 @@ TEST_F(PersonaApply, StaysWithinSlacksLimitsWhenAUserKeepsSwitching) {
   run(60s);
   EXPECT_EQ(profile(), kAwayProfile);
   EXPECT_EQ(status(""), kOwnProfile);
+}
+
+TEST(PersonaSweep, RetriesARefusedRestore) {
+  World world([](auto& app) { app.personas.sweep_every = 30s; });
+  world.enroll();
+  world.status(":palm_tree:");
+  world.slack.refuse("users.setPhoto", "bad_image");
+  EXPECT_EQ(world.status("").second, kBeachPhoto);
+  world.run(60s);
+  world.slack.refuse("users.setPhoto", "");
+  world.run(35s);
+  EXPECT_EQ(world.profile(), kOwnProfile);
+  EXPECT_EQ(world.slack.direct_messages("U1").size(), 1U);
 }
 
 TEST(PersonaSweep, RepairsAMissedEventAndOtherwiseWritesNothing) {

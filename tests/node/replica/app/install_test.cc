@@ -88,6 +88,17 @@ TEST(Install, AnOrganizationServesItsWorkspacesUsers) {
   EXPECT_EQ(world.listed("W2")["team"], "E1");
 }
 
+TEST(Install, AnEventBelongsToTheWorkspaceThatAuthorizedIt) {
+  World world;
+  world.enroll();
+  world.slack.users().set_status(world.now(), "U1", ":palm_tree:");
+  auto event = nlohmann::json::parse(world.take_events().at(0));
+  event["team_id"] = "T2";
+  world.send(event.dump());
+  world.run();
+  EXPECT_EQ(world.profile(), kAwayProfile);
+}
+
 TEST(Install, OnePeerRotatesEachToken) {
   World world({}, {.token_lifetime = 120s});
   ASSERT_EQ(world.consent("U1", "").status, 200);

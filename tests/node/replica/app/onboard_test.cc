@@ -43,6 +43,15 @@ TEST_F(PersonaOnboard, InvitesAPendingUserOnceAndAppliesTheCurrentStatusAfterCon
   EXPECT_EQ(profile().first, "Busy");
 }
 
+TEST_F(PersonaOnboard, SendsTheInvitationOnceTheAppMaySendMessages) {
+  slack.refuse("chat.postMessage", "messages_tab_disabled");
+  post("/onboard", kOnePair);
+  run();
+  slack.refuse("chat.postMessage", "");
+  run(30s);
+  EXPECT_EQ(slack.direct_messages("U1").size(), 1U);
+}
+
 TEST_F(PersonaOnboard, AdmitsOnlyAdminsOfTheSameWorkspace) {
   const std::string admin = slack.oauth().user_token("U9");
   EXPECT_EQ(post_as(""), 401);
@@ -70,6 +79,7 @@ TEST_F(PersonaOnboard, StoresNothingOfAWrongFileOrADryRun) {
   json file = json::parse(kOnePair);
   file["users"]["U2"][":x:"]["picture"] = "muster:" + std::string(64, 'a');
   EXPECT_THAT(post("/onboard", file.dump()).body, HasSubstr("user U2, emoji :x:, picture"));
+  EXPECT_THAT(post("/onboard?team=T9", kOnePair).body, HasSubstr("T9 may not use"));
   EXPECT_EQ(post("/onboard?dry_run", kOnePair).status, 200);
   EXPECT_EQ(post("/onboard?dry-run=1", kOnePair).status, 400);
   EXPECT_TRUE(listed().is_null());

@@ -56,6 +56,20 @@ TEST_F(PersonaQueue, StopsRetriesWhenBothAreFullButTakesAQueuedUsersNewerRequest
   EXPECT_EQ(slack.calls("users.profile.set"), 20U);
 }
 
+TEST_F(PersonaQueue, RequestsThatKeepFailingMakeRoomAndAreStillRetried) {
+  fill_dead_letters();
+  rate_limited.clear();
+  slack.refuse("users.setPhoto", "internal_error");
+  run(240s);
+  EXPECT_EQ(profile(user(19)).first, kAwayProfile.first);
+  std::string backlogs;
+  for (const std::size_t peer : {0, 1, 2}) backlogs += get("/status", peer)["backlogs"].dump();
+  EXPECT_THAT(backlogs, testing::HasSubstr("internal_error"));
+  slack.refuse("users.setPhoto", "");
+  run(150s);
+  for (int i = 0; i < 20; ++i) EXPECT_EQ(profile(user(i)), kAwayProfile) << i;
+}
+
 TEST_F(PersonaQueue, SurvivesACrashOfAllPeersAndRefillsWhenEmpty) {
   fill_dead_letters();
   for (const std::size_t peer : {0, 1, 2}) cluster.crash(peer);

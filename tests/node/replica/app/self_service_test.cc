@@ -123,6 +123,47 @@ TEST_F(PersonaCommand, DisconnectUndoesWhatACutOffPeerApplies) {
   EXPECT_TRUE(listed().is_null());
 }
 
+TEST_F(PersonaCommand, DisconnectKeepsAnOriginalThatSlackRefusesToRestore) {
+  status(":palm_tree:");
+  slack.refuse("users.setPhoto", "bad_image");
+  type("/persona disconnect");
+  run(60s);
+  EXPECT_THAT(slack.direct_messages("U1").back().text, HasSubstr("disconnect anyway"));
+  EXPECT_EQ(stores_with(kOwnPhoto), 3);
+  type("/persona disconnect anyway");
+  run();
+  EXPECT_EQ(stores_with(kOwnPhoto), 0);
+}
+
+TEST_F(PersonaCommand, DisconnectWithoutAccessAsksBeforeDeletingTheOriginal) {
+  status(":palm_tree:");
+  slack.oauth().revoke(now(), "U1");
+  run();
+  EXPECT_THAT(type("/persona disconnect"), HasSubstr("/persona connect"));
+  for (const int copies : {3, 0}) {
+    EXPECT_EQ(post("/personas/remove?user=U1", "").status, 200);
+    run();
+    EXPECT_EQ(stores_with(kOwnPhoto), copies);
+  }
+}
+
+TEST_F(PersonaCommand, AConsentDuringADisconnectionStaysValid) {
+  cluster.crash(2);
+  type("/persona disconnect");
+  run();
+  consent("U1");
+  cluster.start(2);
+  cluster.pass(20s);
+  EXPECT_EQ(listed()["state"], "active");
+  EXPECT_TRUE(listed()["pairs"].empty());
+}
+
+TEST_F(PersonaCommand, SaysWhyAModalDidNotOpen) {
+  slack.refuse("views.open", "missing_scope");
+  type("/persona add");
+  EXPECT_THAT(slack.direct_messages("U1").at(0).text, HasSubstr("missing_scope"));
+}
+
 TEST_F(PersonaCommand, ListsTheLargestMappingWithinSlacksLimitsAsPlainText) {
   nlohmann::json pairs;
   for (int i = 101; i < 300; ++i)
