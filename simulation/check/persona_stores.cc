@@ -1,13 +1,11 @@
 #include "simulation/check/persona_stores.h"
 
 #include "slack/feature/token_store.h"
-#include "slack/persona/model/picture_document.h"
 #include "slack/persona/model/user.h"
 
 namespace simulation {
 namespace {
 
-using slack::persona::kPictureKeyPrefix;
 using slack::persona::kUserKeyPrefix;
 
 // Concatenates the values under the two prefixes.
@@ -63,9 +61,7 @@ std::set<std::string> unshared_persona_data(const Outline& node,
                                             const std::vector<Outline>& others) {
   std::set<std::string> subjects;
   for (const auto& [key, context] : node.contexts) {
-    if (!key.starts_with(kUserKeyPrefix) && !key.starts_with(kPictureKeyPrefix) &&
-        !key.starts_with(slack::kTokenKeyPrefix))
-      continue;
+    if (!key.starts_with(kUserKeyPrefix) && !key.starts_with(slack::kTokenKeyPrefix)) continue;
     for (const auto& [replica, counter] : context.entries()) {
       bool shared = false;
       for (const Outline& other : others) {

@@ -21,7 +21,7 @@ namespace simulation {
 // Finds an encrypted token, a pair, a saved photo or a recorded profile.
 [[nodiscard]] std::string remaining_user_data(const StoreView& view);
 
-// Returns the ids of the users and the hashes of the pictures for which `node` has changes that none
+// Returns the ids of the users for whom `node` has changes that none
 // of `others` has.
 [[nodiscard]] std::set<std::string> unshared_persona_data(const Outline& node,
                                                           const std::vector<Outline>& others);

@@ -12,13 +12,15 @@ void ProfileOracle::changed_by_hand(Time at, std::size_t half, const std::string
                                     const std::string& emoji) {
   if (value == shown_[half]) return;
   if (!shows_own(half)) coverage_.reach(Mark::kPersonaChangedByHand);
-  shown_[half] = value;
+  ever_shown_[half].insert(std::exchange(shown_[half], value));
   choices_[half].push_back({value, at, emoji});
 }
 
 void ProfileOracle::written(Caller caller, Time sent, const Look& look) {
   for (const std::size_t half : {0, 1}) {
+    ever_shown_[half].insert(shown_[half]);
     if (std::exchange(shown_[half], look[half]) == look[half]) continue;
+    last_written_[half] = look[half];
     coverage_.reach(shows_own(half) ? Mark::kOwnRestored : Mark::kPersonaApplied);
     Choice& choice = choices_[half].back();
     if (std::exchange(choice.overwritten, true)) continue;
@@ -42,16 +44,27 @@ ProfileOracle::Choices ProfileOracle::unreported() const {
   return found;
 }
 
-void ProfileOracle::reported(const Choices& choices) {
+void ProfileOracle::reported(const Choices& choices, const std::string& emoji) {
   for (const std::size_t half : {0, 1}) {
-    if (choices[half]) choices_[half][*choices[half]].reported = true;
+    if (!choices[half]) continue;
+    Choice& choice = choices_[half][*choices[half]];
+    choice.reported = true;
+    choice.emoji_reported |= choice.emoji == emoji;
+  }
+}
+
+void ProfileOracle::records_lost(const std::string& emoji) {
+  emoji_at_losses_.insert(emoji);
+  for (const std::size_t half : {0, 1}) {
+    ever_shown_[half].insert(shown_[half]);
+    choices_[half].back().confusable = ever_shown_[half];
   }
 }
 
 // An older choice passes only if no peer had to know of any newer one.
 bool ProfileOracle::shows_own(std::size_t half) const {
   for (auto choice = choices_[half].rbegin(); choice != choices_[half].rend(); ++choice) {
-    if (choice->value == shown_[half]) return true;
+    if (choice->value == shown_[half] || choice->confusable.contains(shown_[half])) return true;
     if (choice->reported || choice->avoidable) break;
   }
   return false;
@@ -68,9 +81,13 @@ std::string ProfileOracle::wrong(const ListedUser& user, const std::string& emoj
   }
   for (const std::size_t half : {0, 1}) {
     const Choice& last = choices_[half].back();
-    const bool own = excused_ || shows_own(half);
-    // A change by hand stays visible until the emoji changes.
-    const bool own_allowed = persona[half].empty() || last.emoji == emoji || excused_;
+    const bool own = shows_own(half);
+    // A change by hand stays visible until the emoji changes. If the emoji changed and
+    // changed back unseen, the user appears to have replaced the current persona.
+    const bool unseen =
+        !last.overwritten && !last.emoji_reported && last_written_[half] == persona[half];
+    const bool own_allowed =
+        persona[half].empty() || last.emoji == emoji || unseen || emoji_at_losses_.contains(emoji);
     if ((own && own_allowed) || (!persona[half].empty() && shown_[half] == persona[half])) continue;
     std::string text = "shows the ";
     text.append(kLookParts[half]).append(" \"").append(shown_[half]).append("\" instead of \"");

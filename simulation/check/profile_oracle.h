@@ -1,9 +1,10 @@
 // Follows one user's profile in the fake Slack, and judges what it shows once the cluster is idle.
-// It knows who made each change, which the product has to infer. docs/simulation.md lists the rules.
+// It knows who made each change, which the product has to infer. See docs/simulation.md.
 #pragma once
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -35,10 +36,11 @@ class ProfileOracle {
   // The choices in the current profile that no accepted event has reported.
   [[nodiscard]] Choices unreported() const;
   // A peer that knew the user as connected has accepted an event with these choices.
-  void reported(const Choices& choices);
+  void reported(const Choices& choices, const std::string& emoji);
 
-  // The saved name and photo may have been destroyed, so any value can pass as the user's own.
-  void excuse() { excused_ = true; }
+  // Records of writes may have been destroyed, so the values that the profile has shown so far
+  // cannot be told from changes by hand. `emoji` is the current status.
+  void records_lost(const std::string& emoji);
 
   // Returns what is wrong with the profile, or an empty string.
   [[nodiscard]] std::string wrong(const ListedUser& user, const std::string& emoji) const;
@@ -49,17 +51,21 @@ class ProfileOracle {
     Time at{};
     std::optional<std::string> emoji{};  // The status at the time. Absent for the original.
     bool reported = false;
-    bool overwritten = false;  // By the app.
-    bool avoidable = false;    // The app could have seen it before it overwrote it.
+    bool emoji_reported = false;  // An accepted event showed it together with `emoji`.
+    bool overwritten = false;     // By the app.
+    bool avoidable = false;       // The app could have seen it before it overwrote it.
     std::map<Caller, Time> read_at{};
+    std::set<std::string> confusable{};  // Values that may pass for this one after a loss.
   };
 
   [[nodiscard]] bool shows_own(std::size_t half) const;
 
   Coverage& coverage_;
   Look shown_;
+  Look last_written_;
   std::array<std::vector<Choice>, 2> choices_;  // Oldest first. Never empty.
-  bool excused_ = false;
+  std::array<std::set<std::string>, 2> ever_shown_;
+  std::set<std::string> emoji_at_losses_;
 };
 
 }  // namespace simulation

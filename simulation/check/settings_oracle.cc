@@ -23,6 +23,10 @@ std::map<std::string, std::string> SettingsOracle::effects_of(const PersonaStep&
 
 void SettingsOracle::attempted(const PersonaStep& step) {
   disconnected_ = disconnected_ || step.action == PersonaAction::kDisconnect;
+  // A user who saves a pair cancels a disconnection that is still in progress.
+  if (step.action == PersonaAction::kEdit && disconnected_ && attempted_.contains("consent")) {
+    possible("consent").insert("yes");
+  }
   for (const auto& [field, value] : effects_of(step)) {
     possible(field).insert(value);
     attempted_[field].insert(value);
@@ -38,8 +42,7 @@ std::string SettingsOracle::wrong(const ListedUser& user) const {
   for (const auto& [field, values] : possible_) listed[field] = "";
   listed["consent"] = user.connected() ? "yes" : "";
   listed["paused"] = user.state == "paused" ? "yes" : "";
-  // The listing does not show these two in every state.
-  if (user.state.empty()) listed.erase("consent");
+  // The listing does not show whether a pending user is paused.
   if (user.state == "pending") listed.erase("paused");
   for (const auto& [emoji, pair] : user.pairs) {
     listed[emoji + " name"] = pair.look[0];

@@ -1,7 +1,7 @@
 // The values that one user's pairs, consent and pause may have after the requests so far.
 //
-// Any request may take effect, so it adds a possible value. A request that is confirmed, and that no
-// other is concurrent with, rules out all earlier values.
+// Any request may take effect, so it adds a possible value. A request that is confirmed, and that
+// no other is concurrent with, rules out all earlier values.
 #pragma once
 
 #include <map>
@@ -21,8 +21,6 @@ class SettingsOracle {
   void token_lost() { possible("consent").insert(""); }
   // Stored settings were destroyed, so every value that a field ever had is possible again.
   void data_lost() { data_lost_ = true; }
-
-  [[nodiscard]] bool may_have_disconnected() const { return disconnected_; }
 
   // Returns what is wrong with the listed settings, or an empty string.
   [[nodiscard]] std::string wrong(const ListedUser& user) const;

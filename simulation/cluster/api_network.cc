@@ -60,6 +60,10 @@ ApiNetwork::Fate ApiNetwork::draw_fate(NodeIndex from) {
 
 std::string ApiNetwork::limited_by(const node::ApiCall& call) {
   std::string text(call.method);
+  // Limits are per workspace, and the workspace of an OAuth code is unknown until it is exchanged.
+  if (call.method == "oauth.v2.access" && call.body.find("refresh_token") == std::string::npos) {
+    return text + " with a code";
+  }
   if (call.method != "chat.postMessage") return text;
   const auto arguments = slack::parse_json(call.body);
   return arguments ? text + " in " + slack::string_at(*arguments, "channel") : text;

@@ -25,7 +25,7 @@ void draw_persona_settings(Options& options) {
   Dice dice(options.seed, "persona settings");
   options.persona_queue = dice.pick(std::vector<std::uint64_t>{1, 2, 10});
   options.event_fault_percent = dice.pick(std::vector<std::uint64_t>{0, 10, 40});
-  options.token_lifetime = dice.pick(std::vector<Duration>{0us, 0us, 8min});
+  options.token_lifetime = dice.pick(std::vector<Duration>{0us, 40s, 8min});
 }
 
 // Draws the steps of one user. Names and photos are unique, so the checker can tell their origin.
@@ -82,8 +82,13 @@ class UserScript {
 
   void act() {
     // A short gap makes the step race with the calls for the previous one.
-    const Duration gap = dice_.chance(1, 4) ? Duration(500ms) : Duration(30s);
+    const Duration gap = dice_.chance(1, 4) ? Duration(300ms) : Duration(30s);
     const std::uint64_t percent = dice_.below(100);
+    if (percent < 12) {
+      // Users change their status at the same time, which fills the queues.
+      at_ = std::chrono::ceil<std::chrono::minutes>(at_);
+      return fill_status(add(PersonaAction::kStatus, 50ms));
+    }
     if (percent < 58) return fill_status(add(PersonaAction::kStatus, gap));
     if (percent < 64) return fill_pair(add(PersonaAction::kOnboard, gap));
     if (percent < 70) return fill_pair(add(PersonaAction::kEdit, gap));

@@ -19,10 +19,11 @@ void PersonaAudit::run() {
   if (workload_.members().empty()) return;
   settle("after healing every profile matches its last emoji");
   for (const auto& [id, member] : workload_.members()) {
-    if (listing_[id].state == "pending" || member.refresh_lost) act(PersonaAction::kConsent, id);
+    if (listing_[id].state == "pending" || member.token_lost) act(PersonaAction::kConsent, id);
     if (listing_[id].pairs.contains("default")) act(PersonaAction::kRemove, id, "default");
     act(PersonaAction::kStatus, id);
   }
+  reconnected_ = true;
   settle("without a status every user has their own name and photo");
   for (const auto& [id, member] : workload_.members()) act(PersonaAction::kDisconnect, id);
   all_disconnected_ = true;
@@ -81,6 +82,9 @@ std::optional<Failure> PersonaAudit::inspect_user(const std::string& id, const c
   const ListedUser& user = listing_[id];
   if (!user.queue.empty())
     return Failure{"liveness", "persona queues drain", "is in the queue " + user.queue};
+  // Muster cannot change this profile until the user consents again, in the next stage.
+  const bool waits = user.state == "pending" || user.state == "disconnecting";
+  if (waits && member.token_lost && !reconnected_) return std::nullopt;
   if (user.state == "disconnecting" || (all_disconnected_ && !user.state.empty())) {
     return Failure{"liveness", "every disconnection ends", "is " + user.state};
   }
@@ -90,8 +94,6 @@ std::optional<Failure> PersonaAudit::inspect_user(const std::string& id, const c
   }
   std::string wrong = member.settings.wrong(user);
   if (!wrong.empty()) return Failure{"safety", "confirmed persona settings are kept", wrong};
-  // Muster cannot change this profile until the user consents again, in the next stage.
-  if (user.state == "pending" && member.refresh_lost) return std::nullopt;
   wrong = member.profile.wrong(user, cluster_.api().slack().users().at(id).emoji);
   if (wrong.empty()) return std::nullopt;
   return Failure{"safety", property,

@@ -41,6 +41,7 @@ class PersonaAudit {
   Verdict& verdict_;
   std::function<void(Duration)> pass_;
   PersonaListing listing_;
+  bool reconnected_ = false;
   bool all_disconnected_ = false;
 };
 

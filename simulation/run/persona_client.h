@@ -1,4 +1,4 @@
-// Sends the persona workload's requests through the real routes, as Slack, a browser or an operator.
+// Sends persona requests through the real routes, as Slack, a browser or an operator.
 #pragma once
 
 #include <functional>

@@ -75,7 +75,6 @@ void PersonaWorkload::request(const PersonaStep& step) {
   const bool after_all =
       member.started == member.ended && is_current(client_.writer_of(step), step.user);
   member.settings.attempted(step);
-  if (step.action == PersonaAction::kDisconnect && member.refresh_lost) member.profile.excuse();
   ++open_;
   client_.perform(step, [=, this, &member, number = ++member.started](bool confirmed) {
     --open_;
@@ -103,8 +102,10 @@ void PersonaWorkload::forward_events() {
     if (members_.contains(event.user)) {
       ProfileOracle& profile = members_.at(event.user).profile;
       const ProfileOracle::Choices choices = profile.unreported();
-      if (choices[0] || choices[1])
-        on_accepted = [&profile, choices] { profile.reported(choices); };
+      const std::string& emoji = slack_.users().at(event.user).emoji;
+      if (choices[0] || choices[1]) {
+        on_accepted = [&profile, choices, emoji] { profile.reported(choices, emoji); };
+      }
     }
     courier_.send(event, on_accepted);
   }
@@ -131,9 +132,8 @@ void PersonaWorkload::executed(const ExecutedCall& sent) {
 void PersonaWorkload::watch_refresh(const ExecutedCall& sent, Member& member) {
   if (!sent.answered || cluster_.mind(sent.from) != sent.mind) {
     coverage_.reach(Mark::kRefreshLost);
-    member.refresh_lost = true;
+    member.token_lost = true;
     member.settings.token_lost();
-    if (member.settings.may_have_disconnected()) member.profile.excuse();
   } else if (scheduler_.now() <= *sent.answered || cluster_.busy(sent.from)) {
     scheduler_.after(50ms, [this, sent, &member] { watch_refresh(sent, member); });
   } else {
@@ -143,18 +143,17 @@ void PersonaWorkload::watch_refresh(const ExecutedCall& sent, Member& member) {
 
 void PersonaWorkload::lost(NodeIndex node, const std::vector<Outline>& others) {
   if (members_.empty()) return;
-  std::set<std::string> subjects;  // Users and picture labels.
-  for (const std::string& id : unshared_persona_data(outline_of(cluster_.store(node)), others)) {
-    subjects.insert(labels_.contains(id) ? labels_.at(id) : id);
-  }
-  for (const PersonaStep& step : plan_.personas) {
-    if (subjects.contains(step.photo)) subjects.insert(step.user);
-  }
+  const auto unshared = unshared_persona_data(outline_of(cluster_.store(node)), others);
   for (auto& [id, member] : members_) {
-    if (!subjects.contains(id) && !subjects.contains(id + "-own")) continue;
+    if (!unshared.contains(id)) continue;
     coverage_.reach(Mark::kPersonaDataLost);
-    member.profile.excuse();
     member.settings.data_lost();
+    member.token_lost = true;
+    const auto forget = [&user = slack_.users().at(id), &profile = member.profile] {
+      profile.records_lost(user.emoji);
+    };
+    forget();
+    scheduler_.after(ApiNetwork::kDoneWithin, forget);  // The node's calls may be on their way.
   }
 }
 

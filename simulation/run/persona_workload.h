@@ -17,7 +17,7 @@ class PersonaWorkload {
   struct Member {
     ProfileOracle profile;
     SettingsOracle settings{};
-    bool refresh_lost = false;
+    bool token_lost = false;    // The only valid token may be gone.
     std::uint64_t started = 0;  // Requests.
     std::uint64_t ended = 0;
   };

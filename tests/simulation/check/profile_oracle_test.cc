@@ -63,8 +63,18 @@ TEST_F(ProfileOracleTest, ExcusesARaceOnlyUntilItsEventIsAccepted) {
   const ProfileOracle::Choices event = oracle.unreported();
   EXPECT_NE(judge(away, "", 2s), "");
   EXPECT_EQ(judge(own, ""), "");
-  oracle.reported(event);
+  oracle.reported(event, "");
   EXPECT_NE(judge(own, ""), "");
+}
+
+TEST_F(ProfileOracleTest, ExcusesLostRecordsOnlyUntilTheUserActsAgain) {
+  EXPECT_EQ(judge({"Busy", "face"}, ":half:"), "");
+  oracle.records_lost(":half:");
+  EXPECT_EQ(oracle.wrong(user, ""), "");
+  EXPECT_NE(oracle.wrong(user, ":full:"), "");
+  EXPECT_NE(judge(away, ""), "");
+  oracle.changed_by_hand(2min, 0, "Anna", "");
+  EXPECT_NE(judge({"Busy", "face"}, "", 3min), "");
 }
 
 }  // namespace
