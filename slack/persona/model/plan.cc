@@ -65,7 +65,7 @@ bool shows_persona(const ProfileHistory& history) {
   if (history.sightings.empty()) return false;
   ProfilePlan restore{history.state()};
   for (const Half half : {kName, kPhoto}) plan_half(history, half, "", restore);
-  return restore.writes[kName] || restore.writes[kPhoto];
+  return restore.must_read || restore.writes[kName] || restore.writes[kPhoto];
 }
 
 ProfilePlan plan_profile(const User& user, crdt::WallTime granted, crdt::WallTime now) {

@@ -24,7 +24,7 @@ struct ProfilePlan {
   }
 };
 
-// Whether the profile, as last seen, differs from the user's own because of Muster.
+// Whether the profile, as last seen, may differ from the user's own because of Muster.
 [[nodiscard]] bool shows_persona(const ProfileHistory& history);
 
 // `granted` identifies the user's current token. `now` is Slack's time.

@@ -145,7 +145,9 @@ void set_picture_source(Pair& pair, PictureImport source) {
 
 User read_user(const crdt::Document& document) {
   User user;
-  if (const auto* leaf = document.winner("mode")) user.mode = unpack<Mode>(leaf->value);
+  // Of concurrent modes, the most restrictive wins, so that onboarding cannot undo a pause.
+  for (const crdt::Leaf& leaf : document.at("mode"))
+    user.mode = std::max(user.mode, unpack<Mode>(leaf.value));
   if (const auto* leaf = document.winner("request"))
     user.request = unpack<QueuedRequest>(leaf->value);
   if (const auto* leaf = document.winner("disconnection"))

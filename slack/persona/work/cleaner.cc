@@ -28,9 +28,10 @@ void Cleaner::advance(const Turn& turn, bool told) {
   if (mode == Mode::kDisconnecting && !restored(turn, told)) return;
   departures_.erase(turn.account);
   if (mode != Mode::kDisconnecting && mode != Mode::kAbsent) return;
-  const bool withdrawn = turn.token && turn.token->granted <= turn.user.disconnection.time;
-  if (withdrawn && !(bench_.tokens.revoke(turn.account, turn.token->granted) &&
-                     bench_.tokens.erase(turn.account))) {
+  // Also without a token here, because another peer may have rotated it. Revoked tokens are then
+  // deleted in the background.
+  if (mode == Mode::kDisconnecting &&
+      !bench_.tokens.revoke(turn.account, turn.user.disconnection.time)) {
     return bench_.agenda.wake_after(turn.account, kRepairWait);
   }
   // For an absent user, this removes what another peer wrote during the disconnection.

@@ -137,6 +137,15 @@ TEST_F(PersonaProxy, AnUnfitPeers503StaysA503UnlessAUserReadsIt) {
   EXPECT_EQ(send({"POST", "/slack/interactions"}).status, 200);
 }
 
+TEST_F(PersonaProxy, LimitsOneClientsCallbacksButNotSlacksRequests) {
+  start_scripted([](int socket) { respond(socket, "200 OK"); });
+  int served = 0;
+  while (served < 200 && send(callback).status == 200) ++served;
+  EXPECT_GE(served, 60);
+  EXPECT_EQ(send(onboard).status, 429);
+  EXPECT_EQ(send({"POST", "/slack/interactions"}).status, 200);
+}
+
 TEST_F(PersonaProxy, AnUnansweredCallbackIsNotSentAgain) {
   start_scripted([](int) {});
   EXPECT_EQ(send(callback).status, 502);

@@ -133,6 +133,7 @@ TEST(Install, RevocationsInAnyOrderEndOldTokensAndSpareNewOnes) {
     world.send(events.at(first), 2);
     EXPECT_EQ(world.listed()["state"], "pending");
     world.run();
+    EXPECT_FALSE(world.stores_token());
     ASSERT_EQ(world.consent("U1", "").status, 200);
     const std::string bot_token = world.slack.oauth().issued().back();
     ASSERT_EQ(world.consent("U1").status, 200);

@@ -97,8 +97,10 @@ TEST_F(PersonaCommand, DisconnectRestoresAndDeletesEverywhere) {
   status(":palm_tree:");
   EXPECT_THAT(type("/persona disconnect <@U2>"), HasSubstr("nothing was changed"));
   EXPECT_EQ(stores_with(kOwnPhoto), 3);
+  EXPECT_TRUE(stores_token());
   type("/persona disconnect");
   run();
+  EXPECT_FALSE(stores_token());
   EXPECT_EQ(profile(), kOwnProfile);
   EXPECT_TRUE(listed().is_null());
   for (const std::string& data : {kOwnPhoto, kBeachPhoto, kAwayProfile.first})

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "crdt/repository/keyspace.h"
+
 namespace tests::app {
 
 using namespace std::chrono_literals;
@@ -129,6 +131,16 @@ Profile World::profile(const std::string& user) const {
 }
 
 json World::listed(const std::string& user) { return get("/personas?user=" + user)["users"][0]; }
+
+bool World::stores_token(const std::string& user) {
+  const crdt::Bytes row = crdt::keyspace::document_group("token/T1/" + user, "token");
+  bool found = false;
+  for (std::size_t peer = 0; peer < cluster.size(); ++peer) {
+    found = cluster.store(peer).begin().get(row).has_value() || found;
+    cluster.store(peer).abort();
+  }
+  return found;
+}
 
 int World::stores_with(const std::string& bytes) {
   int count = 0;

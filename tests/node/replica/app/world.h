@@ -52,6 +52,8 @@ struct World {
   [[nodiscard]] Profile profile(const std::string& user = "U1") const;
   nlohmann::json listed(const std::string& user = "U1");
   [[nodiscard]] std::vector<std::string> take_events();
+  // Whether any peer stores the user's token, valid or not.
+  bool stores_token(const std::string& user = "U1");
   // The number of peers whose store contains these bytes.
   int stores_with(const std::string& bytes);
 

@@ -62,6 +62,13 @@ TEST_F(PersonaDocuments, AnImportThatFinishesLateUndoesNoEditOrRemoval) {
   EXPECT_EQ(read_user(a.document).exported(true), (UserEntry{{":fire:", {"", "muster:new"}}}));
 }
 
+TEST_F(PersonaDocuments, APauseOutlastsAConcurrentOnboarding) {
+  a.change([](User& user) { user.mode = Mode::kPaused; });
+  b.change([](User& user) { user.enroll(); });
+  a.sync(b);
+  EXPECT_EQ(read_user(a.document).mode, Mode::kPaused);
+}
+
 TEST_F(PersonaDocuments, AChangeKeepsWhatALaterReleaseStored) {
   a.edit([](crdt::Edit& edit) { edit.write("pair/:fire:/title", "Firefighter"); });
   a.change([](User& user) { user.pairs[":fire:"].name = "Busy"; });

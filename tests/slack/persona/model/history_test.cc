@@ -94,6 +94,17 @@ TEST(PersonaHistory, AStatusThatExpiredUnseenAndIsSetAgainAppliesAgain) {
   EXPECT_EQ(story.profile.values[kName], "Persona A");
 }
 
+TEST(PersonaHistory, AnUnansweredRestoreDoesNotCountAsDone) {
+  NameStory story;
+  story.profile.emoji = ":a:";
+  story.report(0s);
+  ProfileHistory& history = story.user.history;
+  const std::string key = history.record("", {.content = "Own 0", .restores = true});
+  EXPECT_TRUE(shows_persona(history));
+  history.writes[key].confirmed = true;
+  EXPECT_FALSE(shows_persona(history));
+}
+
 TEST(PersonaHistory, ReadsAnExpiryBeyond32BitsAndKeepsOmittedFields) {
   NameStory story;
   story.report(0s);
