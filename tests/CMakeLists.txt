@@ -157,11 +157,11 @@ if(upgrade_sources)
   add_dependencies(upgrade_test muster)
 endif()
 
-# Benchmarks are not registered with ctest. Run them with `./run bench NAME`.
+# `./run bench NAME` builds and runs a benchmark. `./run lint` checks that they all compile.
 file(GLOB bench_sources CONFIGURE_DEPENDS bench/*.cc)
 foreach(source ${bench_sources})
   get_filename_component(name ${source} NAME_WE)
-  add_executable(bench_${name} ${source})
+  add_executable(bench_${name} EXCLUDE_FROM_ALL ${source})
   target_link_libraries(bench_${name} PRIVATE node test_support cluster_support)
   add_dependencies(bench_${name} muster)
 endforeach()
