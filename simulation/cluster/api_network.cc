@@ -18,7 +18,7 @@ constexpr Duration kWayMean = 60ms;  // On top, and Slack's work.
 constexpr Duration kWayMax = 4s;     // Longer ones would meet the timeout by themselves.
 constexpr std::uint64_t kHundredPercent = 100;
 constexpr std::uint64_t kRetryAfterMax = 30;
-constexpr Duration kDecided = 100ms;  // What a node had decided by then leaves with its commit.
+constexpr Duration kDecided = 100ms;  // A response may wait this long behind other events.
 
 // Picks one of the errors that Slack documents for `method`.
 std::string_view pick_error(std::string_view method, std::uint64_t choice) {
@@ -69,13 +69,14 @@ std::string ApiNetwork::limited_by(const node::ApiCall& call) {
   return arguments ? text + " in " + slack::string_at(*arguments, "channel") : text;
 }
 
-void ApiNetwork::call(NodeIndex from, std::uint64_t mind, node::ApiCall call, OnAnswer tell) {
+void ApiNetwork::call(NodeIndex from, std::uint64_t mind, node::ApiCall call, OnAnswer tell,
+                      Duration held) {
   ++calls_;
   const Limited limited{from, mind, limited_by(call)};
   const auto hushed = hushed_.find(limited);
   const Time now = scheduler_.now();
   const bool early =
-      hushed != hushed_.end() && now > hushed->second.from && now < hushed->second.until;
+      hushed != hushed_.end() && now - held > hushed->second.from && now < hushed->second.until;
   if (early && impatient_.empty()) {
     impatient_ = std::string(1, letter_of(from)) + " calls " + std::get<2>(limited) + " " +
                  to_text(hushed->second.until - now) + " too early";

@@ -53,7 +53,9 @@ class ApiNetwork {
   ApiNetwork(const Options& options, Scheduler& scheduler, Coverage& coverage);
 
   // `mind` tells what the node knows now from what it knew before it was started anew.
-  void call(NodeIndex from, std::uint64_t mind, node::ApiCall call, OnAnswer on_answer);
+  // `held` is how long the call waited for its commit. A 429 in that time cannot stop it.
+  void call(NodeIndex from, std::uint64_t mind, node::ApiCall call, OnAnswer on_answer,
+            Duration held = {});
   // Downloads and converts a picture. Downloads fail in the same weather as calls.
   void fetch(NodeIndex from, node::PictureCall call,
              std::function<void(node::PictureAnswer)> on_answer);

@@ -311,12 +311,13 @@ void Cluster::turn(Node& node) {
   }
   const Duration took = wrote ? node.dice.exponential(node.commit_mean) : kReadOnlyBatch;
   node.busy_until = scheduler_.now() + std::max(took, kTurnMin);
-  scheduler_.at(node.busy_until,
-                [this, &node, life = node.life, work = std::exchange(node.work, {})]() mutable {
-                  if (node.life != life) return;  // Stored, and never said.
-                  perform(node, std::move(work));
-                  arm_wake(node);
-                });
+  scheduler_.at(node.busy_until, [this, &node, took, life = node.life,
+                                  work = std::exchange(node.work, {})]() mutable {
+    if (node.life != life) return;  // Stored, and never said.
+    node.commit_took = took;
+    perform(node, std::move(work));
+    arm_wake(node);
+  });
   if (!node.driver->idle()) schedule_turn(node);
 }
 
@@ -385,7 +386,7 @@ void Cluster::perform(Node& node, node::Effects&& effects) {
   };
   for (node::ApiCall& call : effects.calls) {
     note(node, "calls Slack", call.body);
-    api_.call(node.index, mind(node.index), std::move(call), on_answer);
+    api_.call(node.index, mind(node.index), std::move(call), on_answer, node.commit_took);
   }
   for (node::PictureCall& call : effects.pictures) {
     note(node, "fetches a picture", call.job.source);

@@ -43,6 +43,7 @@ struct Cluster::Node final : node::Performer {
   bool unreadable = false;
   bool turn_due = false;
   Time busy_until{};
+  Duration commit_took{};  // Of the batch whose effects are being performed.
   Time paused_until{};
   std::optional<Time> wake_due;
   crdt::Instant woken_for{};
