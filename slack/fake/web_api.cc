@@ -107,7 +107,7 @@ json SlackWebApi::answer(crdt::WallTime now, const std::string& method, const To
   }
   if (method.starts_with("users.")) return users_.call(now, method, grant.user, arguments, image);
   if (method.starts_with("views.")) return views_.call(now, method, arguments);
-  return answer_in_channel(now, method, arguments);
+  return channels_.call(now, method, arguments);
 }
 
 json SlackWebApi::identify(crdt::WallTime now, const TokenGrant& grant) const {

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "crdt/base/instant.h"
+#include "slack/fake/channels.h"
 #include "slack/fake/client.h"
 #include "slack/fake/limits.h"
 #include "slack/fake/oauth.h"
@@ -31,19 +32,6 @@ struct WebReply {
   int status = 200;
   std::chrono::seconds retry_after{0};
   std::string body;
-};
-
-struct ChannelMessage {
-  std::string ts;
-  std::string user;  // Who wrote it: a person, or the app.
-  std::string text;
-  std::string blocks;    // JSON, an array; empty where there are none.
-  std::string metadata;  // JSON, an object; empty where there is none.
-  std::string seen_by;   // An ephemeral one: the only person who sees it.
-  bool pinned = false;
-  int edits = 0;
-
-  bool operator==(const ChannelMessage&) const = default;
 };
 
 class SlackWebApi {
@@ -88,29 +76,21 @@ class SlackWebApi {
   // How often `method` was called, including refused calls.
   [[nodiscard]] std::uint64_t calls(const std::string& method) const;
 
-  // --- what people do ---
-  void say(crdt::WallTime now, const std::string& channel, std::string user, std::string text);
-  // The app is not in a channel any more, until it is invited again.
-  void expel(const std::string& channel) { closed_[channel] = true; }
-  void invite(const std::string& channel) { closed_.erase(channel); }
-
-  // --- what people see ---
-  // Oldest first; ephemeral ones among them.
-  [[nodiscard]] const std::vector<ChannelMessage>& messages(std::string_view channel) const;
-  [[nodiscard]] std::vector<std::string> channels() const;  // In which there ever was a message.
-  [[nodiscard]] static std::string direct_channel(const std::string& user) { return "D" + user; }
-  [[nodiscard]] const std::vector<ChannelMessage>& direct_messages(const std::string& user) const {
-    return messages(direct_channel(user));
+  // What people do and see in channels. See Channels.
+  using Posted = Channels::Posted;
+  void say(crdt::WallTime now, const std::string& channel, std::string user, std::string text) {
+    channels_.say(now, channel, std::move(user), std::move(text));
   }
-
-  // Every message that the app posted for all to see, deleted ones included.
-  struct Posted {
-    crdt::WallTime at;
-    std::string channel;
-    std::string ts;
-    std::string metadata;
-  };
-  [[nodiscard]] const std::vector<Posted>& posted() const { return posted_; }
+  void expel(const std::string& channel) { channels_.expel(channel); }
+  void invite(const std::string& channel) { channels_.invite(channel); }
+  [[nodiscard]] const std::vector<ChannelMessage>& messages(std::string_view channel) const {
+    return channels_.messages(channel);
+  }
+  [[nodiscard]] const std::vector<ChannelMessage>& direct_messages(const std::string& user) const {
+    return messages(Channels::direct_channel(user));
+  }
+  [[nodiscard]] std::vector<std::string> channels() const { return channels_.ids(); }
+  [[nodiscard]] const std::vector<Posted>& posted() const { return channels_.posted(); }
 
  private:
   using Json = nlohmann::json;
@@ -118,15 +98,6 @@ class SlackWebApi {
   [[nodiscard]] Json answer(crdt::WallTime now, const std::string& method, const TokenGrant& grant,
                             const Json& arguments, const std::string& image);
   [[nodiscard]] Json identify(crdt::WallTime now, const TokenGrant& grant) const;
-  [[nodiscard]] Json answer_in_channel(crdt::WallTime now, const std::string& method,
-                                       Json arguments);
-  [[nodiscard]] Json post(crdt::WallTime now, const Json& arguments, bool ephemeral);
-  [[nodiscard]] Json update(const Json& arguments);
-  [[nodiscard]] Json erase(const Json& arguments);
-  [[nodiscard]] Json pin(const Json& arguments, bool pinned);
-  [[nodiscard]] Json history(const Json& arguments) const;
-  [[nodiscard]] ChannelMessage* find(const Json& arguments, std::string_view field);
-  [[nodiscard]] std::string next_ts(crdt::WallTime now);
 
   std::string token_;
   SlackSetup setup_;
@@ -139,10 +110,7 @@ class SlackWebApi {
   SlackLimits limits_;
   std::map<std::string, std::string> refusals_;
   std::map<std::string, std::uint64_t> calls_;
-  std::map<std::string, std::vector<ChannelMessage>, std::less<>> channels_;
-  std::map<std::string, bool, std::less<>> closed_;
-  std::vector<Posted> posted_;
-  std::int64_t last_ts_us_ = 0;
+  Channels channels_{users_};
 };
 
 }  // namespace slack::fake

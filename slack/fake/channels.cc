@@ -1,11 +1,11 @@
-// The part of SlackWebApi that keeps channels and their messages.
+#include "slack/fake/channels.h"
+
 #include <algorithm>
 #include <charconv>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <utility>
 
-#include "slack/fake/web_api.h"
 #include "slack/fake/wire.h"
 #include "slack/outbound/block_limits.h"
 #include "slack/text/json_reader.h"
@@ -59,7 +59,7 @@ void write(ChannelMessage& message, const json& arguments) {
 
 json to_json(const ChannelMessage& message, const std::string& channel, bool with_metadata) {
   json out{{"type", "message"}, {"user", message.user}, {"text", message.text}, {"ts", message.ts}};
-  if (message.user == SlackWebApi::kAppUser) out["bot_id"] = kBotId;
+  if (message.user == kBotUserId) out["bot_id"] = kBotId;
   if (!message.blocks.empty()) out["blocks"] = json::parse(message.blocks);
   if (with_metadata && !message.metadata.empty()) out["metadata"] = json::parse(message.metadata);
   if (message.pinned) out["pinned_to"] = {channel};
@@ -69,7 +69,7 @@ json to_json(const ChannelMessage& message, const std::string& channel, bool wit
 
 }  // namespace
 
-json SlackWebApi::answer_in_channel(crdt::WallTime now, const std::string& method, json arguments) {
+json Channels::call(crdt::WallTime now, const std::string& method, json arguments) {
   std::string channel = slack::string_at(arguments, "channel");
   if (method == "chat.postMessage" && users_.find(channel) != nullptr) {
     arguments["channel"] = channel = direct_channel(channel);
@@ -87,7 +87,7 @@ json SlackWebApi::answer_in_channel(crdt::WallTime now, const std::string& metho
   return refusal("unknown_method");
 }
 
-json SlackWebApi::post(crdt::WallTime now, const json& arguments, bool ephemeral) {
+json Channels::post(crdt::WallTime now, const json& arguments, bool ephemeral) {
   if (auto no = refused(arguments)) return *std::move(no);
   const std::string channel = slack::string_at(arguments, "channel");
   ChannelMessage message;
@@ -96,7 +96,7 @@ json SlackWebApi::post(crdt::WallTime now, const json& arguments, bool ephemeral
     if (message.seen_by.empty()) return refusal("user_not_in_channel");
   }
   message.ts = next_ts(now);
-  message.user = kAppUser;
+  message.user = kBotUserId;
   write(message, arguments);
   json answer{{"ok", true}, {"channel", channel}};
   if (ephemeral) {
@@ -110,10 +110,10 @@ json SlackWebApi::post(crdt::WallTime now, const json& arguments, bool ephemeral
   return answer;
 }
 
-json SlackWebApi::update(const json& arguments) {
+json Channels::update(const json& arguments) {
   ChannelMessage* message = find(arguments, "ts");
   if (message == nullptr) return refusal("message_not_found");
-  if (message->user != kAppUser) return refusal("cant_update_message");
+  if (message->user != kBotUserId) return refusal("cant_update_message");
   if (auto no = refused(arguments)) return *std::move(no);
   write(*message, arguments);
   ++message->edits;
@@ -123,17 +123,17 @@ json SlackWebApi::update(const json& arguments) {
           {"text", message->text}};
 }
 
-json SlackWebApi::erase(const json& arguments) {
+json Channels::erase(const json& arguments) {
   const ChannelMessage* message = find(arguments, "ts");
   if (message == nullptr) return refusal("message_not_found");
-  if (message->user != kAppUser) return refusal("cant_delete_message");
+  if (message->user != kBotUserId) return refusal("cant_delete_message");
   const std::string channel = slack::string_at(arguments, "channel");
   const std::string ts = message->ts;
   std::erase_if(channels_[channel], [&](const ChannelMessage& one) { return one.ts == ts; });
   return {{"ok", true}, {"channel", channel}, {"ts", ts}};
 }
 
-json SlackWebApi::pin(const json& arguments, bool pinned) {
+json Channels::pin(const json& arguments, bool pinned) {
   ChannelMessage* message = find(arguments, "timestamp");
   if (message == nullptr) return refusal("message_not_found");
   if (message->pinned == pinned) return refusal(pinned ? "already_pinned" : "no_pin");
@@ -142,7 +142,7 @@ json SlackWebApi::pin(const json& arguments, bool pinned) {
 }
 
 // Newest first, as many as fit a page.
-json SlackWebApi::history(const json& arguments) const {
+json Channels::history(const json& arguments) const {
   const std::string channel = slack::string_at(arguments, "channel");
   const std::string limit = slack::string_at(arguments, "limit");
   std::size_t most = kPageUsual;
@@ -175,8 +175,8 @@ json SlackWebApi::history(const json& arguments) const {
   return answer;
 }
 
-void SlackWebApi::say(crdt::WallTime now, const std::string& channel, std::string user,
-                      std::string text) {
+void Channels::say(crdt::WallTime now, const std::string& channel, std::string user,
+                   std::string text) {
   ChannelMessage message;
   message.ts = next_ts(now);
   message.user = std::move(user);
@@ -184,19 +184,19 @@ void SlackWebApi::say(crdt::WallTime now, const std::string& channel, std::strin
   channels_[channel].push_back(std::move(message));
 }
 
-const std::vector<ChannelMessage>& SlackWebApi::messages(std::string_view channel) const {
+const std::vector<ChannelMessage>& Channels::messages(std::string_view channel) const {
   static const std::vector<ChannelMessage> kNone;
   const auto found = channels_.find(channel);
   return found == channels_.end() ? kNone : found->second;
 }
 
-std::vector<std::string> SlackWebApi::channels() const {
+std::vector<std::string> Channels::ids() const {
   std::vector<std::string> names;
   for (const auto& [name, messages] : channels_) names.push_back(name);
   return names;
 }
 
-ChannelMessage* SlackWebApi::find(const json& arguments, std::string_view field) {
+ChannelMessage* Channels::find(const json& arguments, std::string_view field) {
   const std::string ts = slack::string_at(arguments, field);
   for (ChannelMessage& message : channels_[slack::string_at(arguments, "channel")]) {
     if (message.ts == ts && message.seen_by.empty()) return &message;
@@ -204,7 +204,7 @@ ChannelMessage* SlackWebApi::find(const json& arguments, std::string_view field)
   return nullptr;
 }
 
-std::string SlackWebApi::next_ts(crdt::WallTime now) {
+std::string Channels::next_ts(crdt::WallTime now) {
   last_ts_us_ = std::max<std::int64_t>(last_ts_us_ + 1, now.time_since_epoch().count());
   return ts_text(crdt::WallTime(std::chrono::microseconds(last_ts_us_)));
 }
