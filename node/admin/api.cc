@@ -184,8 +184,7 @@ bool serve_admin(AdminContext& context, const HttpRequest& http) {
 void answer(AdminContext& context, const AdminRequest& request, const nlohmann::json& body,
             int status) {
   // Names may hold anything that a configuration does; what is not UTF-8 is replaced.
-  reply(context.effects, request.http, status,
-        body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+  reply(context.effects, request.http, status, slack::json_text(body));
 }
 
 void refuse(AdminContext& context, const AdminRequest& request, int status, std::string_view why) {

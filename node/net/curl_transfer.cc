@@ -8,6 +8,7 @@
 
 #include "crdt/base/check.h"
 #include "node/net/curl_multi.h"
+#include "slack/text/ascii.h"
 
 namespace node {
 namespace {
@@ -15,12 +16,6 @@ namespace {
 using Failure = WebFailure::Kind;
 
 constexpr const char* kHeadersTooLong = "the server sent headers without an end";
-
-std::string_view strip_space(std::string_view text) {
-  constexpr std::string_view kSpace = " \t\r\n";
-  text.remove_prefix(std::min(text.find_first_not_of(kSpace), text.size()));
-  return text.substr(0, text.find_last_not_of(kSpace) + 1);
-}
 
 std::string lower_case(std::string_view text) {
   std::string out(text);
@@ -142,7 +137,7 @@ int CurlTransfer::before_send(void* self, char*, char*, int, int) {
 std::size_t CurlTransfer::on_header(char* data, std::size_t, std::size_t size, void* self) {
   auto& transfer = *static_cast<CurlTransfer*>(self);
   transfer.header_bytes_ += size;
-  transfer.take_header(strip_space({data, size}));
+  transfer.take_header(slack::trim({data, size}));
   return transfer.aborted_ ? CURL_WRITEFUNC_ERROR : size;
 }
 
@@ -166,7 +161,7 @@ void CurlTransfer::take_header(std::string_view line) {
     if (status >= 200) answer_.status = static_cast<int>(status);
   } else if (const std::size_t colon = line.find(':'); colon != std::string_view::npos) {
     answer_.headers.emplace_back(lower_case(line.substr(0, colon)),
-                                 strip_space(line.substr(colon + 1)));
+                                 slack::trim(line.substr(colon + 1)));
   }
 }
 

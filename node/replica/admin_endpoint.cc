@@ -6,6 +6,7 @@
 #include "crdt/base/deadline.h"
 #include "node/admin/api.h"
 #include "node/state/retention.h"
+#include "slack/text/json_reader.h"
 
 namespace node {
 namespace {
@@ -64,8 +65,7 @@ void AdminEndpoint::release(crdt::Instant now) {
     }
     pending.body["wait"] = wait_report(pending.concern, core_.config.name, others);
     core_.effects.replies.push_back(
-        {pending.exchange, 200, kJson,
-         pending.body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace), false});
+        {pending.exchange, 200, kJson, slack::json_text(pending.body), false});
     return true;
   });
 }

@@ -7,6 +7,7 @@
 #include "node/cli/common/command.h"
 #include "node/cli/common/plural.h"
 #include "node/os/log.h"
+#include "slack/text/json_reader.h"
 
 namespace node::cli {
 namespace {
@@ -71,7 +72,7 @@ void print_onboard_text(const OnboardReport& report) {
 void print_onboard_report(const OnboardReport& report, bool as_json) {
   if (as_json) {
     // A reason may contain a path, which need not be UTF-8.
-    std::cout << onboard_json(report).dump(-1, ' ', false, json::error_handler_t::replace) << "\n";
+    std::cout << slack::json_text(onboard_json(report)) << "\n";
     return;
   }
   print_onboard_text(report);
