@@ -42,6 +42,7 @@ find_package(rapidcheck REQUIRED)
 pkg_check_modules(LMDB REQUIRED IMPORTED_TARGET lmdb)
 pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc)
 pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
+pkg_check_modules(UTF8PROC REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(EDIT REQUIRED IMPORTED_TARGET libedit)
 pkg_check_modules(SECCOMP REQUIRED IMPORTED_TARGET libseccomp)
 pkg_check_modules(CODECS REQUIRED IMPORTED_TARGET
@@ -100,7 +101,8 @@ muster_library(gossip "${gossip_sources}" crdt)
 muster_schemas(gossip gossip/protocol)
 
 muster_sources(slack_sources slack)
-muster_library(slack "${slack_sources}" crdt OpenSSL::Crypto nlohmann_json::nlohmann_json)
+muster_library(slack "${slack_sources}" crdt OpenSSL::Crypto nlohmann_json::nlohmann_json
+               PkgConfig::UTF8PROC)
 
 # The replica and the engine that drives it, without sockets or files.
 muster_sources(replica_sources node/core node/state node/admin node/replica node/engine)

@@ -11,10 +11,17 @@ nlohmann::json app_manifest(const AppManifestOptions& options) {
   using nlohmann::json;
   const auto url = [&](std::string_view path) { return options.public_url + std::string(path); };
   json commands = json::array();
+  json shortcuts = json::array();
   std::set<std::string_view> events;
   for (const auto& feature : make_features()) {
     const Manifest manifest = feature->manifest();
     events.insert(manifest.events.begin(), manifest.events.end());
+    for (const ShortcutInfo& shortcut : manifest.shortcuts) {
+      shortcuts.push_back({{"name", shortcut.name},
+                           {"type", shortcut.on_message ? "message" : "global"},
+                           {"callback_id", shortcut.callback_id},
+                           {"description", shortcut.description}});
+    }
     for (const CommandInfo& command : manifest.commands) {
       const std::string name(command.name);
       commands.push_back({{"command", name.empty() ? options.incident_command : name},
@@ -28,11 +35,14 @@ nlohmann::json app_manifest(const AppManifestOptions& options) {
   app["_metadata"] = {{"major_version", 1}, {"minor_version", 1}};
   app["display_information"] = {
       {"name", options.name},
-      {"description", "Incident tasks in every channel, and profiles that follow your status."}};
-  app["features"] = {
-      {"app_home", {{"messages_tab_enabled", true}, {"messages_tab_read_only_enabled", false}}},
-      {"bot_user", {{"display_name", options.name}, {"always_online", true}}},
-      {"slash_commands", commands}};
+      {"description", "Incident response in every channel, and profiles that follow your status."}};
+  app["features"] = {{"app_home",
+                      {{"home_tab_enabled", true},
+                       {"messages_tab_enabled", true},
+                       {"messages_tab_read_only_enabled", false}}},
+                     {"bot_user", {{"display_name", options.name}, {"always_online", true}}},
+                     {"shortcuts", shortcuts},
+                     {"slash_commands", commands}};
   const Scopes scopes = app_scopes();
   app["oauth_config"] = {{"redirect_urls", json::array({url(kOAuthCallbackPath)})},
                          {"scopes", {{"bot", scopes.bot}, {"user", scopes.user}}}};

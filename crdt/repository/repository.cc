@@ -379,10 +379,11 @@ Result<std::optional<Bytes>> Repository::record(BytesView key) {
 }
 
 Result<void> Repository::scan_records(BytesView prefix,
-                                      const std::function<bool(BytesView, BytesView)>& visit) {
+                                      const std::function<bool(BytesView, BytesView)>& visit,
+                                      BytesView first) {
   std::optional<Error> error;
   const Bytes from = keyspace::record(prefix);
-  txn_->scan(from, {}, [&](BytesView row, BytesView sealed) {
+  txn_->scan(keyspace::record(std::max(prefix, first)), {}, [&](BytesView row, BytesView sealed) {
     if (!row.starts_with(from)) return false;
     const Result<BytesView> value = open_value(sealed);
     if (!value) {

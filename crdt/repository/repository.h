@@ -134,9 +134,11 @@ class Repository {
 
   [[nodiscard]] Result<std::optional<Bytes>> record(BytesView key);
   // Values of the records whose keys begin with `prefix`, in key order, until `visit` says false.
-  // A damaged one is left out, and is the Error once the others were visited.
+  // A damaged one is left out, and is the Error once the others were visited. Keys that sort
+  // before `first` are skipped.
   [[nodiscard]] Result<void> scan_records(
-      BytesView prefix, const std::function<bool(BytesView key, BytesView value)>& visit);
+      BytesView prefix, const std::function<bool(BytesView key, BytesView value)>& visit,
+      BytesView first = {});
 
   // Calls `visit(key, document)` for every document in key order; none comes into the cache.
   [[nodiscard]] Result<void> scan_documents(

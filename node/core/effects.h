@@ -69,6 +69,7 @@ struct ApiCall {
   crdt::Bytes body;          // JSON.
   std::string token{};       // Empty selects the configured bot token.
   crdt::Bytes image{};       // If not empty, sent as the multipart field "image" instead of `body`.
+  std::string url{};         // Set if slack::posts_to_url(method). The call then carries no token.
 
   bool operator==(const ApiCall&) const = default;
 };

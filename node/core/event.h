@@ -43,7 +43,8 @@ struct Uuid {
 [[nodiscard]] std::string to_string(const Uuid& uuid);
 
 // Which door a request came through: Slack's, or the operators' (loopback unless configured).
-enum class Listener { kPublic, kAdmin };
+// With kSocket, the request is a Socket Mode envelope, which the connection has authenticated.
+enum class Listener { kPublic, kAdmin, kSocket };
 
 struct HttpRequest {
   ExchangeId exchange;

@@ -41,6 +41,10 @@ class FeatureHost final : private slack::FeatureContext {
                                          std::size_t count) override;
   crdt::Result<std::uint64_t> version(const std::string& key) override;
   crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) override;
+  crdt::Result<void> scan_records(crdt::BytesView prefix, crdt::BytesView first,
+                                  const slack::RecordVisitor& visit) override {
+    return core_.repository.scan_records(prefix, visit, first);
+  }
   crdt::Result<crdt::Edit> edit(const std::string& key,
                                 const slack::RequestOrigin& origin) override;
   bool commit(const crdt::Change& change) override;

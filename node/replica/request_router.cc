@@ -148,7 +148,7 @@ void RequestRouter::store(const crdt::Now& now, const Delivery& delivery, const 
                   [](const crdt::Leaf& leaf) { return leaf.path.ends_with("/core"); });
   }
   crdt::Change change;
-  change.records.reserve(2);
+  change.records = std::move(outcome.records);
   if (!outcome.timeline_entry.empty()) {
     const auto time = crdt::planted(crdt::Bug::kTimelineByLocalClock) ? now.wall : origin.signed_at;
     change.records.push_back(
@@ -174,7 +174,10 @@ void RequestRouter::store(const crdt::Now& now, const Delivery& delivery, const 
     core_.note(Level::kDebug, delivery.uuid,
                std::string("stored ").append(outcome.verb) + " in " + key);
   }
-  if (outcome.confirmation && delivers<slack::ButtonPress>(delivery)) outcome.reply.reset();
+  const auto* press = std::get_if<slack::ButtonPress>(&delivery.request);
+  if (outcome.confirmation && press != nullptr && press->surface == slack::Surface::kMessage) {
+    outcome.reply.reset();
+  }
   held_.hold(now.steady, committed->seq, respond_with(delivery, outcome));
 }
 
@@ -184,6 +187,10 @@ HttpReply RequestRouter::respond_with(const Delivery& delivery, slack::Outcome& 
     if (outcome.overload == slack::Overload::kNoRetry)
       reply.headers.emplace_back("X-Slack-No-Retry", "1");
     return reply;
+  }
+  if (outcome.reply && outcome.reply_to) {
+    show_ephemeral(delivery, *outcome.reply_to, slack::to_ephemeral_json(*outcome.reply));
+    outcome.reply.reset();
   }
   if (outcome.body.empty()) return respond(delivery, outcome.reply);
   return {delivery.exchange, 200, kJson, std::move(outcome.body)};
@@ -196,12 +203,31 @@ HttpReply RequestRouter::respond(const Delivery& delivery,
   std::string body = slack::to_ephemeral_json(*message);
   if (delivers<slack::SlashCommand>(delivery))
     return {delivery.exchange, 200, kJson, std::move(body)};
-  // Slack ignores the response to a press. A late message would confuse, so it is not retried.
+  // Slack ignores the response to a press or a shortcut.
+  if (command->response_url.empty()) {
+    show_ephemeral(delivery, {command->installation(), command->channel_id, command->user_id},
+                   body);
+    return empty_reply(delivery);
+  }
+  const auto* press = std::get_if<slack::ButtonPress>(&delivery.request);
+  const bool replace = press != nullptr && press->surface == slack::Surface::kEphemeral;
   routes_.find(delivery.request)
       ->calls()
-      .call({command->installation(), slack::kPostEphemeral},
-            slack::ephemeral_arguments(command->channel_id, command->user_id, body), {});
+      .call_soon({.installation = command->installation(),
+                  .method = slack::kRespond,
+                  .url = command->response_url},
+                 slack::response_arguments(body, replace), [](const slack::ApiOutcome&) {});
   return empty_reply(delivery);
+}
+
+// A late message would confuse, so it is not retried.
+void RequestRouter::show_ephemeral(const Delivery& delivery, const slack::ReplyTarget& to,
+                                   std::string_view reply) {
+  routes_.find(delivery.request)
+      ->calls()
+      .call_soon({to.installation, slack::kPostEphemeral},
+                 slack::ephemeral_arguments(to.channel, to.user, reply, to.thread),
+                 [](const slack::ApiOutcome&) {});
 }
 
 // After a 503 Slack retries an event, but shows a user nothing. The shipped HAProxy configuration

@@ -51,6 +51,8 @@ class RequestRouter {
   [[nodiscard]] HttpReply respond(const Delivery& delivery,
                                   const std::optional<slack::Message>& message);
   [[nodiscard]] HttpReply respond_with(const Delivery& delivery, slack::Outcome& outcome);
+  void show_ephemeral(const Delivery& delivery, const slack::ReplyTarget& to,
+                      std::string_view reply);
   // Refuses a request that another peer could serve.
   void decline(const Delivery& delivery, std::string_view text);
   void send(HttpReply reply);

@@ -14,7 +14,10 @@ RouteTable::RouteTable(const FeatureHosts& hosts) {
     };
     for (const auto& command : host->manifest().commands) add(commands_, {command.name});
     add(action_prefixes_, host->manifest().action_prefixes);
-    add(events_, host->manifest().events);
+    for (const std::string_view event : host->manifest().events) {
+      const auto entry = events_.emplace(event.substr(0, event.find('.')), host.get()).first;
+      CHECK(entry->second == host.get());
+    }
   }
 }
 
@@ -32,8 +35,11 @@ FeatureHost* RouteTable::find(const slack::Request& request) const {
   }
   const auto* press = std::get_if<slack::ButtonPress>(&request);
   const auto* view = std::get_if<slack::ViewSubmission>(&request);
-  if (press == nullptr && view == nullptr) return nullptr;
-  const std::string& action = press != nullptr ? press->action_id : view->callback_id;
+  const auto* shortcut = std::get_if<slack::Shortcut>(&request);
+  if (press == nullptr && view == nullptr && shortcut == nullptr) return nullptr;
+  const std::string& action = press != nullptr  ? press->action_id
+                              : view != nullptr ? view->callback_id
+                                                : shortcut->callback_id;
   FeatureHost* longest = nullptr;
   for (const auto& [prefix, host] : action_prefixes_) {  // Longer matches sort later.
     if (action.starts_with(prefix)) longest = host;

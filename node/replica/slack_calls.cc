@@ -42,6 +42,7 @@ bool SlackCalls::call(crdt::Instant now, const slack::CallTarget& target,
   budget_.spend(now, target.installation, target.method, target.channel);
   ApiCall call{draw_id(), target.installation, target.method, "{}",
                target.uses_bot() ? bot_token : target.token};
+  call.url = target.url;
   (target.method == slack::kSetPhoto ? call.image : call.body) = std::move(arguments);
   in_flight_.emplace(call.call, InFlight{target, bot_token.empty(), std::move(on_result)});
   core_.effects.calls.push_back(std::move(call));
@@ -54,8 +55,9 @@ void SlackCalls::complete(const crdt::Now& now, const ApiAnswer& answer) {
   const auto entry = in_flight_.extract(answer.call);
   if (!entry) return;
   const auto& [target, configured_token, on_result] = entry.mapped();
-  auto outcome = answer.unsent ? slack::ApiOutcome{ApiVerdict::kUnsent, "not sent"}
-                               : slack::read_answer(answer.status, answer.body);
+  auto outcome = answer.unsent        ? slack::ApiOutcome{ApiVerdict::kUnsent, "not sent"}
+                 : target.url.empty() ? slack::read_answer(answer.status, answer.body)
+                                      : slack::read_url_answer(answer.status);
   if (answer.date != crdt::WallTime{}) outcome.date = answer.date;
   const bool unanswered = answer.unsent || outcome.verdict == ApiVerdict::kUnknown;
   const bool bad_transport = unanswered && answer.status != 200;

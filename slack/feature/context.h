@@ -25,6 +25,8 @@
 namespace slack {
 
 using OnCallResult = std::function<void(const ApiOutcome&)>;
+// Returns false to end the scan.
+using RecordVisitor = std::function<bool(crdt::BytesView key, crdt::BytesView value)>;
 using OnPicture = std::function<void(const PictureOutcome&)>;
 
 // The UUID that marks a request's log lines on all peers. Zero stands for none.
@@ -38,8 +40,9 @@ struct CallTarget {
   std::string token{};       // A user's token.
   // Without `token`, use the installation's bot token, or else the configured one.
   bool bot = true;
+  std::string url{};  // For a method that posts_to_url().
 
-  [[nodiscard]] bool uses_bot() const { return bot && token.empty(); }
+  [[nodiscard]] bool uses_bot() const { return bot && token.empty() && url.empty(); }
 };
 
 struct ClusterView {
@@ -74,6 +77,11 @@ class FeatureContext {
   // Returns a hash that changes with every change to the document. Cheaper than reading it.
   [[nodiscard]] virtual crdt::Result<std::uint64_t> version(const std::string& key) = 0;
   [[nodiscard]] virtual crdt::Result<std::optional<crdt::Bytes>> record(crdt::BytesView key) = 0;
+  // Visits the records whose keys start with `prefix`, in key order, from `first` on. `visit` must
+  // not use the store. Returns an error if a corrupt record was skipped.
+  [[nodiscard]] virtual crdt::Result<void> scan_records(crdt::BytesView prefix,
+                                                        crdt::BytesView first,
+                                                        const RecordVisitor& visit) = 0;
 
   // Starts an edit on behalf of a request. The edit is valid as long as a document() pointer, so
   // read other documents first.

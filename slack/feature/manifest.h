@@ -22,6 +22,13 @@ struct CommandInfo {
   std::string_view usage_hint{};
 };
 
+struct ShortcutInfo {
+  std::string_view callback_id;  // Must start with one of the feature's action prefixes.
+  std::string_view name;
+  std::string_view description;
+  bool on_message = true;  // Otherwise it is a global shortcut.
+};
+
 // OAuth scopes.
 struct Scopes {
   std::set<std::string_view> bot;
@@ -37,8 +44,10 @@ struct Manifest {
   std::vector<CommandInfo> commands{};
   // Prefixes of a button's action_id or a modal's callback_id. The longest match wins.
   std::vector<std::string_view> action_prefixes{};
-  std::vector<std::string_view> events{};  // Event types, such as "user_change".
-  std::vector<Route> routes{};             // For Feature::serve().
+  std::vector<ShortcutInfo> shortcuts{};
+  // Subscriptions, such as "user_change". "message.channels" routes all events of type "message".
+  std::vector<std::string_view> events{};
+  std::vector<Route> routes{};  // For Feature::serve().
 
   // Prefixes of the document and record keys to report to Feature::changed().
   std::vector<std::string_view> key_prefixes{};

@@ -5,9 +5,11 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "crdt/base/instant.h"
 #include "crdt/document/edit.h"
+#include "crdt/document/record.h"
 #include "slack/outbound/blocks.h"
 
 namespace slack {
@@ -15,14 +17,23 @@ namespace slack {
 // Whether an event is refused with status 503, and whether Slack should send it again.
 enum class Overload { kNone, kRetry, kNoRetry };
 
+// Who is shown the reply to an event.
+struct ReplyTarget {
+  std::string installation;
+  std::string channel;
+  std::string user;
+  std::string thread{};
+};
+
 struct Outcome {
   // Encodes what a delta changes in a document, for the request record.
   using Describe = std::string (*)(const crdt::Document&, const crdt::Delta&,
                                    const crdt::RequestId&, crdt::ReplicaId);
 
-  // Shown only to the sender. Events have no reply.
+  // Shown only to the sender. The reply to an event is shown only if `reply_to` is set.
   std::optional<Message> reply{};
-  // The reply only confirms success, so it is not shown after a button press.
+  std::optional<ReplyTarget> reply_to{};
+  // The reply only confirms success, so it is not shown after a press on a channel's message.
   bool confirmation = false;
   // The request refers to a change that has not reached this peer. The replica calls handle() again
   // for up to a second, and sends `reply` if the change does not arrive.
@@ -35,10 +46,11 @@ struct Outcome {
   std::optional<crdt::Edit> edit{};
   // An optional timeline record. It must depend on the request alone, so that all peers agree.
   std::string timeline_entry{};
+  std::vector<crdt::Record> records{};  // Stored with the change, even if the edit writes nothing.
   Describe describe = nullptr;
   std::string_view verb = "change";  // A static string for the debug log.
 
-  [[nodiscard]] bool changes() const { return edit && !edit->empty(); }
+  [[nodiscard]] bool changes() const { return edit && !(edit->empty() && records.empty()); }
 };
 
 struct FinishedChange {

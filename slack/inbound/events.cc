@@ -47,14 +47,36 @@ Request parse_callback(const json& envelope, std::string_view body, crdt::WallTi
   const std::string_view occasion =
       callback.event_id.empty() ? body : std::string_view(callback.event_id);
   callback.id = crdt::request_id_of({callback.api_app_id, installation, occasion});
+  if (callback.event_type == "app_mention") {
+    callback.id = message_request_id(string_at(*event, "channel"), string_at(*event, "ts"));
+  }
   // On Enterprise Grid, the envelope can name another workspace than the one that has the app.
   for (const json& authorization : child(envelope, "authorizations")) {
     if (auto team = string_at(authorization, "team_id"); !team.empty()) callback.team_id = team;
+    if (true_at(authorization, "is_bot"))
+      callback.bot_user_id = string_at(authorization, "user_id");
   }
   return callback;
 }
 
 }  // namespace
+
+crdt::RequestId message_request_id(std::string_view channel, std::string_view ts) {
+  return crdt::request_id_of({"message", channel, ts});
+}
+
+UserMessage read_message(const json& message) {
+  UserMessage read{string_at(message, "ts"), string_at(message, "user"), string_at(message, "text"),
+                   string_at(message, "thread_ts")};
+  for (const char* list : {"attachments", "files"}) {
+    for (const json& item : child(message, list)) {
+      for (const char* field : {"fallback", "title", "text"}) {
+        if (read.text.empty()) read.text = string_at(item, field);
+      }
+    }
+  }
+  return read;
+}
 
 Request parse_event(std::string_view body, crdt::WallTime signed_at) {
   const auto envelope = parse_json(body);

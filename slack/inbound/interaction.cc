@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "slack/inbound/events.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/text/json_reader.h"
 
@@ -28,11 +29,33 @@ SlashCommand sender_of(const json& payload, std::string_view text, crdt::WallTim
   command.command = kCommandName;
   command.signed_at = signed_at;
   command.trigger_id = string_at(payload, "trigger_id");
+  command.response_url = string_at(payload, "response_url");
+  command.channel_name = string_at(child(payload, "channel"), "name");
+  // An organization-wide app gets no team, except as an attribute of the user.
+  if (command.team_id.empty()) command.team_id = string_at(child(payload, "user"), "team_id");
   // A retry repeats all of the payload.
   command.id = crdt::request_id_of(
       {string_at(payload, "api_app_id"), command.installation(),
        command.trigger_id.empty() ? text : std::string_view(command.trigger_id)});
   return command;
+}
+
+Surface surface_of(const json& payload) {
+  if (const json& view = child(payload, "view"); view.is_object()) {
+    return string_at(view, "type") == "home" ? Surface::kHome : Surface::kModal;
+  }
+  return true_at(child(payload, "container"), "is_ephemeral") ? Surface::kEphemeral
+                                                              : Surface::kMessage;
+}
+
+Request parse_shortcut(const json& payload, SlashCommand command) {
+  const bool has_channel = !command.channel_id.empty();
+  if (!is_slack_id(command.installation()) || !is_slack_id(command.user_id) ||
+      (has_channel && !is_slack_id(command.channel_id))) {
+    return UnknownEvent{string_at(payload, "type")};
+  }
+  return Shortcut{std::move(command), string_at(payload, "callback_id"),
+                  read_message(child(payload, "message"))};
 }
 
 }  // namespace
@@ -42,6 +65,9 @@ Request parse_interaction(std::string_view text, crdt::WallTime signed_at) {
   if (!payload || !payload->is_object()) return Rejection{400, "the payload is no JSON object"};
   std::string type = string_at(*payload, "type");
   SlashCommand command = sender_of(*payload, text, signed_at);
+  if (type == "shortcut" || type == "message_action") {
+    return parse_shortcut(*payload, std::move(command));
+  }
   const json& view = child(*payload, "view");
   const bool in_view =
       view.is_object() && is_slack_id(command.installation()) && is_slack_id(command.user_id);
@@ -57,7 +83,8 @@ Request parse_interaction(std::string_view text, crdt::WallTime signed_at) {
   }
   command.text = string_at(actions.front(), "value");
   ButtonPress press{std::move(command), string_at(actions.front(), "block_id"),
-                    string_at(actions.front(), "action_id"), string_at(view, "id")};
+                    string_at(actions.front(), "action_id"), string_at(view, "id"),
+                    surface_of(*payload)};
   if (press.block_id.empty()) return UnknownEvent{std::move(type)};
   if (auto rejection = in_view ? std::nullopt : validate_ids(press.command)) {
     if (press.command.text.empty()) return UnknownEvent{std::move(type)};

@@ -4,6 +4,7 @@ namespace slack {
 
 const SlashCommand* command_in(const Request& request) {
   if (const auto* view = std::get_if<ViewSubmission>(&request)) return &view->command;
+  if (const auto* shortcut = std::get_if<Shortcut>(&request)) return &shortcut->command;
   const auto* press = std::get_if<ButtonPress>(&request);
   return press != nullptr ? &press->command : std::get_if<SlashCommand>(&request);
 }

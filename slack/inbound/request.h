@@ -43,7 +43,9 @@ struct SlashCommand {
   std::string text;     // On the wire: mentions and entities as Slack wrote them.
   crdt::WallTime signed_at;
   crdt::RequestId id;
-  std::string trigger_id{};  // Allows opening a modal for three seconds.
+  std::string trigger_id{};    // Allows opening a modal for three seconds.
+  std::string response_url{};  // Takes replies, even where the app is not in the channel.
+  std::string channel_name{};
 
   [[nodiscard]] Tenant tenant() const { return {team_id, enterprise_id, is_enterprise_install}; }
 
@@ -54,12 +56,31 @@ struct SlashCommand {
   }
 };
 
+// Where a pressed button was shown.
+enum class Surface { kMessage, kEphemeral, kModal, kHome };
+
 // A button of a message. What it does is a command like any other, its value the text.
 struct ButtonPress {
   SlashCommand command;
   std::string block_id;   // What was shown beside it: slack/incident/model/click.h.
   std::string action_id;  // Selects the feature that handles the press.
   std::string view_id{};  // Set if the button is in a modal. The command then has no channel.
+  Surface surface = Surface::kMessage;
+};
+
+// A message that a user wrote, as events and shortcuts describe it.
+struct UserMessage {
+  std::string ts;
+  std::string user;
+  std::string text;         // In Slack's markup.
+  std::string thread_ts{};  // Set if the message is in a thread.
+};
+
+// An entry of a message's menu, or of the global menu. A global shortcut has no channel or message.
+struct Shortcut {
+  SlashCommand command;
+  std::string callback_id;  // Selects the feature, like a button's action_id.
+  UserMessage message;
 };
 
 // A submitted modal.
@@ -89,7 +110,8 @@ struct EventCallback {
   std::string event_json;  // The inner event.
   crdt::WallTime signed_at;
   crdt::RequestId id;
-  bool retry = false;  // Slack has tried to deliver it before.
+  bool retry = false;         // Slack has tried to deliver it before.
+  std::string bot_user_id{};  // The app's own user, if Slack names it.
 
   [[nodiscard]] Tenant tenant() const { return {team_id, enterprise_id, is_enterprise_install}; }
 };
@@ -111,7 +133,7 @@ struct Rejection {
 };
 
 using Request = std::variant<SlashCommand, ButtonPress, UrlVerification, SslCheck, EventCallback,
-                             AppRateLimited, UnknownEvent, Rejection, ViewSubmission>;
+                             AppRateLimited, UnknownEvent, Rejection, ViewSubmission, Shortcut>;
 
 // Identifies a request that may change data.
 struct RequestOrigin {
@@ -120,10 +142,10 @@ struct RequestOrigin {
   crdt::WallTime signed_at;  // When Slack sent it.
 };
 
-// Returns the command that was typed or that a button or a modal stands for, or nullptr.
+// Returns the command that was typed or that a button, modal or shortcut stands for, or nullptr.
 [[nodiscard]] const SlashCommand* command_in(const Request& request);
 
-// REQUIRES a SlashCommand, ButtonPress, ViewSubmission or EventCallback.
+// REQUIRES a SlashCommand, ButtonPress, ViewSubmission, Shortcut or EventCallback.
 [[nodiscard]] RequestOrigin request_origin(const Request& request);
 
 }  // namespace slack

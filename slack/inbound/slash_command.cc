@@ -26,10 +26,11 @@ Request parse_slash_command(const FieldReader& field, crdt::WallTime signed_at,
                             std::string_view delivery_id) {
   const auto text = [&](std::string_view name) { return std::string(field(name)); };
   SlashCommand command{
-      text("team_id"),    text("enterprise_id"), field("is_enterprise_install") == "true",
-      text("channel_id"), text("user_id"),       text("user_name"),
-      text("command"),    text("text"),          signed_at,
-      crdt::RequestId{},  text("trigger_id")};
+      text("team_id"),     text("enterprise_id"), field("is_enterprise_install") == "true",
+      text("channel_id"),  text("user_id"),       text("user_name"),
+      text("command"),     text("text"),          signed_at,
+      crdt::RequestId{},   text("trigger_id"),    text("response_url"),
+      text("channel_name")};
   if (!command.command.starts_with('/')) return Rejection{400, "the form names no command"};
   if (auto rejection = validate_ids(command)) return *std::move(rejection);
   const bool unnamed = crdt::planted(crdt::Bug::kNamedBySignature);

@@ -20,6 +20,26 @@ void write_text(JsonWriter& json, std::string_view mrkdwn) {
   json.key("verbatim").boolean(true).end_object();
 }
 
+void write_buttons(JsonWriter& json, const std::vector<Button>& buttons) {
+  json.field("type", "actions").key("elements").begin_array();
+  for (std::size_t i = 0; i < buttons.size(); ++i) {
+    json.begin_object().field("type", "button").key("text").begin_object();
+    json.field("type", "plain_text").field("text", buttons[i].label).end_object();
+    json.field("action_id", std::string(kButtonActionPrefix) + std::to_string(i));
+    if (buttons[i].primary) json.field("style", "primary");
+    json.field("value", buttons[i].value).end_object();
+  }
+  json.end_array();
+}
+
+std::vector<Button> decode_buttons(crdt::ByteReader& in) {
+  std::vector<Button> buttons;
+  for (std::uint64_t left = in.varint(); left > 0 && !in.bad(); --left) {
+    buttons.push_back({std::string(in.short_run()), std::string(in.short_run()), in.octet() != 0});
+  }
+  return buttons;
+}
+
 }  // namespace
 
 void write_block(JsonWriter& json, const Block& block) {
@@ -37,8 +57,20 @@ void write_block(JsonWriter& json, const Block& block) {
     case BlockKind::kDivider:
       json.field("type", "divider");
       break;
+    case BlockKind::kActions:
+      write_buttons(json, block.buttons);
+      break;
   }
   json.end_object();
+}
+
+std::string to_json(const std::vector<Block>& blocks) {
+  std::string out;
+  JsonWriter json(out);
+  json.begin_array();
+  for (const Block& block : blocks) write_block(json, block);
+  json.end_array();
+  return out;
 }
 
 std::string to_ephemeral_json(const Message& message) {
@@ -61,6 +93,11 @@ std::string encode(const Message& message) {
   out.reserve(size).octet(kForm).short_run(message.fallback);
   for (const Block& block : message.blocks) {
     out.octet(static_cast<std::uint8_t>(block.kind)).short_run(block.text);
+    if (block.kind != BlockKind::kActions) continue;
+    out.varint(block.buttons.size());
+    for (const Button& button : block.buttons) {
+      out.short_run(button.label).short_run(button.value).octet(button.primary ? 1 : 0);
+    }
   }
   return out.take();
 }
@@ -72,8 +109,10 @@ crdt::Result<Message> decode_message(std::string_view bytes) {
   message.fallback = in.short_run();
   while (in.left() > 0 && !in.bad()) {
     const std::uint8_t kind = in.octet();
-    if (kind > static_cast<std::uint8_t>(BlockKind::kDivider)) in.fail();
+    if (kind > static_cast<std::uint8_t>(BlockKind::kActions)) in.fail();
     message.blocks.push_back({static_cast<BlockKind>(kind), std::string(in.short_run())});
+    Block& block = message.blocks.back();
+    if (block.kind == BlockKind::kActions) block.buttons = decode_buttons(in);
     if (message.blocks.size() > kBlocksMax) in.fail();
   }
   if (!in.at_end()) return crdt::Error("a message that was kept is damaged");

@@ -18,11 +18,23 @@
 
 namespace slack {
 
-enum class BlockKind { kSection, kContext, kDivider };
+enum class BlockKind { kSection, kContext, kDivider, kActions };
+
+struct Button {
+  std::string label;  // Plain text.
+  std::string value;
+  bool primary = false;
+
+  bool operator==(const Button&) const = default;
+};
+
+// The action_id of a Button is this prefix and its position in the block.
+inline constexpr std::string_view kButtonActionPrefix = "button:";
 
 struct Block {
   BlockKind kind = BlockKind::kSection;
-  std::string text;  // Mrkdwn; empty for a divider.
+  std::string text;               // Mrkdwn; empty for a divider and for actions.
+  std::vector<Button> buttons{};  // Of actions.
 
   bool operator==(const Block&) const = default;
 };
@@ -36,6 +48,9 @@ struct Message {
 
 class JsonWriter;
 void write_block(JsonWriter& json, const Block& block);
+
+// Returns the blocks as a JSON array.
+[[nodiscard]] std::string to_json(const std::vector<Block>& blocks);
 
 // The body that answers a slash command: seen by its author only.
 [[nodiscard]] std::string to_ephemeral_json(const Message& message);

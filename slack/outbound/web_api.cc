@@ -44,6 +44,7 @@ ApiVerdict classify_error(std::string_view error) {
   using enum ApiVerdict;
   static const std::map<std::string_view, ApiVerdict> kVerdicts = {
       {"already_pinned", kDone},
+      {"already_in_channel", kDone},
       {"no_pin", kDone},
       {"not_pinned", kDone},
       {"internal_error", kUnknown},
@@ -82,16 +83,23 @@ std::string post_arguments(std::string_view channel, const MessageText& text,
 }
 
 std::string ephemeral_arguments(std::string_view channel, std::string_view user,
-                                std::string_view reply) {
+                                std::string_view reply, std::string_view thread) {
   const auto said = parse_json(reply);
   const auto* blocks = said ? member(*said, "blocks") : nullptr;
   std::string out;
   JsonWriter json(out);
   json.begin_object().field("channel", channel).field("user", user);
+  if (!thread.empty()) json.field("thread_ts", thread);
   write_text(json, {said ? string_at(*said, "text") : std::string(),
                     blocks == nullptr ? "[]" : blocks->dump()});
   json.end_object();
   return out;
+}
+
+std::string response_arguments(std::string_view reply, bool replace) {
+  nlohmann::json body = parse_json(reply).value_or(nlohmann::json::object());
+  body["replace_original"] = replace;
+  return json_text(body);
 }
 
 std::string update_arguments(std::string_view channel, std::string_view ts,
@@ -140,6 +148,15 @@ ApiOutcome read_answer(int status, std::string_view body) {
           error.empty() ? "an error without a name" : std::move(error),
           {},
           string_at(*answer, "needed")};
+}
+
+ApiOutcome read_url_answer(int status) {
+  if (status == 200) return {ApiVerdict::kDone, {}, {}};
+  ApiOutcome outcome = read_answer(status, {});
+  if (status >= 300 && status < 500 && outcome.verdict == ApiVerdict::kUnknown) {
+    outcome.verdict = ApiVerdict::kRefused;
+  }
+  return outcome;
 }
 
 std::string posted_ts(std::string_view body) {

@@ -33,6 +33,24 @@ inline constexpr std::string_view kSetPhoto = "users.setPhoto";
 inline constexpr std::string_view kDeletePhoto = "users.deletePhoto";
 inline constexpr std::string_view kOpenView = "views.open";
 inline constexpr std::string_view kUpdateView = "views.update";
+inline constexpr std::string_view kPublishView = "views.publish";
+inline constexpr std::string_view kChannelInfo = "conversations.info";
+inline constexpr std::string_view kCreateChannel = "conversations.create";
+inline constexpr std::string_view kJoinChannel = "conversations.join";
+inline constexpr std::string_view kInviteToChannel = "conversations.invite";
+inline constexpr std::string_view kOpenDirect = "conversations.open";
+inline constexpr std::string_view kUserChannels = "users.conversations";
+inline constexpr std::string_view kGetReactions = "reactions.get";
+inline constexpr std::string_view kStartUpload = "files.getUploadURLExternal";
+inline constexpr std::string_view kFinishUpload = "files.completeUploadExternal";
+
+// These are not Web API methods. They POST, without a token, to a URL that Slack has issued: JSON
+// to a response_url, and a file's bytes to an upload_url.
+inline constexpr std::string_view kRespond = "response_url";
+inline constexpr std::string_view kUploadBytes = "upload_url";
+[[nodiscard]] constexpr bool posts_to_url(std::string_view method) {
+  return method == kRespond || method == kUploadBytes;
+}
 
 // What a message says: a fallback in mrkdwn, and its blocks as a JSON array.
 struct MessageText {
@@ -47,7 +65,9 @@ struct MessageText {
                                          std::string_view effect);
 // `reply`: JSON as it answers a slash command.
 [[nodiscard]] std::string ephemeral_arguments(std::string_view channel, std::string_view user,
-                                              std::string_view reply);
+                                              std::string_view reply, std::string_view thread = {});
+// The body for a response_url. With `replace`, it replaces the message whose button was pressed.
+[[nodiscard]] std::string response_arguments(std::string_view reply, bool replace);
 [[nodiscard]] std::string update_arguments(std::string_view channel, std::string_view ts,
                                            const MessageText& text);
 [[nodiscard]] std::string delete_arguments(std::string_view channel, std::string_view ts);
@@ -89,6 +109,9 @@ struct ApiOutcome {
 
 // `status` is HTTP's; 0 where no answer came.
 [[nodiscard]] ApiOutcome read_answer(int status, std::string_view body);
+
+// Like read_answer(), for a call that posts_to_url(). Slack answers those in plain text.
+[[nodiscard]] ApiOutcome read_url_answer(int status);
 
 // The "ts" of the message that was posted; empty where that is none.
 [[nodiscard]] std::string posted_ts(std::string_view body);
