@@ -9,8 +9,10 @@
 
 #include "crdt/base/number_in.h"
 #include "node/net/host_port.h"
+#include "node/net/slack_url.h"
 #include "slack/feature/picture.h"
 #include "slack/outbound/api_body.h"
+#include "slack/outbound/web_api.h"
 
 namespace node {
 namespace {
@@ -51,6 +53,7 @@ crdt::Result<std::unique_ptr<SlackClient>> SlackClient::open(boost::asio::io_con
 SlackClient::SlackClient(boost::asio::io_context& io, const Options& options, const ApiUrl& url,
                          const TlsTrust& trust, OnAnswer on_answer)
     : io_(io),
+      api_url_(url),
       base_url_((url.tls ? "https://" : "http://") + to_string(HostPort{url.host, url.port}) +
                 url.path),
       token_(options.api.token),
@@ -62,7 +65,14 @@ void SlackClient::call(ApiCall call) {
   WebRequest request;
   request.method = "POST";
   request.url = base_url_ + std::string(call.method);
-  if (!call.method.starts_with("oauth.")) {  // These carry the client secret in their body.
+  if (slack::posts_to_url(call.method)) {
+    if (const auto url = parse_slack_url(call.url, UrlScheme::kHttp, api_url_); !url) {
+      const std::string why = "refused a " + std::string(call.method) + ": " + url.error().message;
+      return boost::asio::post(
+          io_, [this, id = call.call, why] { on_answer_({.call = id, .unsent = true}, why); });
+    }
+    request.url = std::move(call.url);
+  } else if (!call.method.starts_with("oauth.")) {  // These carry the client secret in their body.
     request.bearer_token = call.token.empty() ? token_ : call.token;
     if (request.bearer_token.empty()) {
       return boost::asio::post(io_, [this, id = call.call] {

@@ -2,7 +2,7 @@
 //
 // Each call is sent at most once and produces exactly one ApiAnswer, never from within call(). The
 // replica decides on rate limits and retries. An answer with status 0 comes with a reason for the
-// log, which never contains the token. WebClient's threading rules apply.
+// log, which never contains the token or the call's URL. WebClient's threading rules apply.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -40,7 +40,8 @@ class SlackClient {
   SlackClient(const SlackClient&) = delete;
   SlackClient& operator=(const SlackClient&) = delete;
 
-  // A call that needs a token and has none is answered with Slack's error "not_authed".
+  // A call that needs a token and has none is answered with Slack's error "not_authed". A call
+  // to a URL that parse_slack_url() refuses is answered as unsent.
   void call(ApiCall call);
 
   // The number of active and queued calls.
@@ -51,6 +52,7 @@ class SlackClient {
               const TlsTrust& trust, OnAnswer on_answer);
 
   boost::asio::io_context& io_;
+  const ApiUrl api_url_;
   const std::string base_url_;  // Ends with a slash.
   const std::string token_;
   const std::chrono::milliseconds timeout_;

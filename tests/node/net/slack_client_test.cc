@@ -6,6 +6,8 @@
 #include <fstream>
 #include <mutex>
 
+#include "slack/outbound/api_body.h"
+#include "slack/outbound/web_api.h"
 #include "tests/node/net/dropping_server.h"
 #include "tests/node/net/io_loop.h"
 #include "tests/node/net/tls_server.h"
@@ -123,6 +125,38 @@ class TlsSlack {
   int connections_ = 0;
   LoopbackServer server_;
 };
+
+TEST_F(SlackClientTest, PostsToAnIssuedUrlWithoutAToken) {
+  TlsSlack slack;
+  open(slack.url(), slack.ca_file());
+  for (const std::string_view method : {slack::kRespond, slack::kUploadBytes}) {
+    loop.on_loop([&] {
+      slack_client->call({.method = method,
+                          .body = R"({"text":"hi"})",
+                          .token = "xoxb-2",
+                          .url = slack.url() + "hook?ticket=1"});
+    });
+    EXPECT_EQ(loop.next<ApiAnswer>().status, 200);
+    EXPECT_THAT(slack.requests().back(),
+                AllOf(StartsWith("POST /api/hook?ticket=1 HTTP/1.1"), EndsWith(R"({"text":"hi"})"),
+                      HasSubstr(std::string(slack::api_body(method, "{}").content_type)),
+                      testing::Not(HasSubstr("xoxb"))));
+  }
+}
+
+TEST_F(SlackClientTest, RefusesAnIssuedUrlOfAnotherOrigin) {
+  TlsSlack slack;
+  TlsSlack other;
+  open(slack.url(), other.ca_file());
+  loop.on_loop([&] {
+    slack_client->call({.method = slack::kRespond, .body = "{}", .url = other.url() + "secret"});
+  });
+  const auto answer = loop.next<ApiAnswer>();
+  EXPECT_TRUE(answer.unsent);
+  EXPECT_EQ(answer.status, 0);
+  EXPECT_THAT(why_lost(), AllOf(HasSubstr("response_url"), testing::Not(HasSubstr("secret"))));
+  EXPECT_TRUE(other.requests().empty());
+}
 
 TEST_F(SlackClientTest, PostsJsonWithTheTokenOverOneKeptConnection) {
   TlsSlack slack;
