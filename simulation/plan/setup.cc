@@ -5,7 +5,7 @@
 #include "gossip/crypto/node_signature.h"
 #include "gossip/roster/entry.h"
 #include "simulation/core/dice.h"
-#include "slack/fake/setup.h"
+#include "slack/fake/core/setup.h"
 
 namespace simulation {
 namespace {

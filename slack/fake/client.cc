@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "slack/fake/wire.h"
+#include "slack/fake/core/wire.h"
 #include "slack/text/ascii.h"
 #include "slack/text/form.h"
 #include "slack/text/json_reader.h"

@@ -10,7 +10,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
-#include "slack/fake/files.h"
+#include "slack/fake/core/files.h"
 #include "slack/fake/views.h"
 
 namespace slack::fake {

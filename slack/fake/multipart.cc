@@ -1,6 +1,6 @@
 #include "slack/fake/multipart.h"
 
-#include "slack/fake/wire.h"
+#include "slack/fake/core/wire.h"
 #include "slack/text/ascii.h"
 
 namespace slack::fake {

@@ -6,7 +6,7 @@
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/hash64.h"
-#include "slack/fake/wire.h"
+#include "slack/fake/core/wire.h"
 #include "slack/text/form.h"
 #include "slack/text/json_reader.h"
 

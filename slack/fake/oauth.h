@@ -13,7 +13,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
-#include "slack/fake/events.h"
+#include "slack/fake/core/events.h"
 
 namespace slack::fake {
 

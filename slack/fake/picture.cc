@@ -1,7 +1,7 @@
 #include "slack/fake/picture.h"
 
 #include "crdt/base/hash64.h"
-#include "slack/fake/wire.h"
+#include "slack/fake/core/wire.h"
 
 namespace slack::fake {
 

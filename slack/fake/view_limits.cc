@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "slack/fake/wire.h"
+#include "slack/fake/core/wire.h"
 #include "slack/outbound/block_limits.h"
 #include "slack/text/json_reader.h"
 #include "slack/text/utf8.h"

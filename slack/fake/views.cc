@@ -4,8 +4,8 @@
 #include <set>
 #include <utility>
 
+#include "slack/fake/core/wire.h"
 #include "slack/fake/view_limits.h"
-#include "slack/fake/wire.h"
 #include "slack/text/json_reader.h"
 
 namespace slack::fake {

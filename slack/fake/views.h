@@ -11,7 +11,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
-#include "slack/fake/setup.h"
+#include "slack/fake/core/setup.h"
 
 namespace slack::fake {
 

@@ -3,9 +3,9 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "slack/fake/core/wire.h"
 #include "slack/fake/methods.h"
 #include "slack/fake/multipart.h"
-#include "slack/fake/wire.h"
 #include "slack/outbound/api_body.h"
 #include "slack/text/form.h"
 #include "slack/text/json_reader.h"

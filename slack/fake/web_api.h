@@ -12,11 +12,11 @@
 #include <vector>
 
 #include "crdt/base/instant.h"
-#include "slack/fake/channels.h"
+#include "slack/fake/channels/channels.h"
 #include "slack/fake/client.h"
+#include "slack/fake/core/users.h"
 #include "slack/fake/limits.h"
 #include "slack/fake/oauth.h"
-#include "slack/fake/users.h"
 
 namespace slack::fake {
 

@@ -21,7 +21,7 @@ const std::vector<std::string_view> kFolderOrder = {
     "slack/incident/grammar", "slack/incident/model", "slack/incident/view",
     "slack/incident/board", "slack/incident",
     "slack/persona/input", "slack/persona/model", "slack/persona/work", "slack/persona/front",
-    kAnyFeature, "slack", "slack/fake",
+    kAnyFeature, "slack", "slack/fake/core", "slack/fake/channels", "slack/fake",
 
     "node/core", "node/state", "node/admin", "node/replica", "node/engine", "node/os", "node/disk",
     "node/net", "node/s3", "node/picture", "node/telemetry", "node/config", "node/backup",

@@ -7,7 +7,7 @@
 #include "node/cli/harness/loopback_port.h"
 #include "node/net/http_client.h"
 #include "node/os/text_file.h"
-#include "slack/fake/wire.h"
+#include "slack/fake/core/wire.h"
 #include "slack/text/form.h"
 #include "tests/support/deployment.h"
 #include "tests/support/places.h"

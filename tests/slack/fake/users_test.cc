@@ -1,4 +1,4 @@
-#include "slack/fake/users.h"
+#include "slack/fake/core/users.h"
 
 #include "tests/slack/fake/fixture.h"
 

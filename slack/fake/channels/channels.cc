@@ -1,4 +1,4 @@
-#include "slack/fake/channels.h"
+#include "slack/fake/channels/channels.h"
 
 #include <algorithm>
 #include <charconv>
@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "slack/fake/wire.h"
+#include "slack/fake/core/wire.h"
 #include "slack/outbound/block_limits.h"
 #include "slack/text/json_reader.h"
 

@@ -1,4 +1,4 @@
-#include "slack/fake/wire.h"
+#include "slack/fake/core/wire.h"
 
 #include <algorithm>
 #include <cstdio>

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "slack/fake/setup.h"
+#include "slack/fake/core/setup.h"
 
 namespace slack::fake {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "crdt/base/instant.h"
-#include "slack/fake/setup.h"
+#include "slack/fake/core/setup.h"
 
 namespace slack::fake {
 

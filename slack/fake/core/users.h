@@ -9,8 +9,8 @@
 #include <string_view>
 
 #include "crdt/base/instant.h"
-#include "slack/fake/events.h"
-#include "slack/fake/files.h"
+#include "slack/fake/core/events.h"
+#include "slack/fake/core/files.h"
 
 namespace slack::fake {
 

@@ -1,4 +1,4 @@
-#include "slack/fake/files.h"
+#include "slack/fake/core/files.h"
 
 #include <utility>
 

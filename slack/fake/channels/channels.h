@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "slack/fake/users.h"
+#include "slack/fake/core/users.h"
 
 namespace slack::fake {
 

@@ -1,4 +1,4 @@
-#include "slack/fake/users.h"
+#include "slack/fake/core/users.h"
 
 #include <nlohmann/json.hpp>
 #include <utility>
@@ -6,7 +6,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/check.h"
 #include "crdt/base/hash64.h"
-#include "slack/fake/wire.h"
+#include "slack/fake/core/wire.h"
 #include "slack/text/ascii.h"
 #include "slack/text/json_reader.h"
 #include "slack/text/utf8.h"

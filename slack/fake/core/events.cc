@@ -1,9 +1,9 @@
-#include "slack/fake/events.h"
+#include "slack/fake/core/events.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "slack/fake/wire.h"
+#include "slack/fake/core/wire.h"
 #include "slack/text/json_reader.h"
 
 namespace slack::fake {
