@@ -38,6 +38,7 @@ std::string_view pick_error(std::string_view method, std::uint64_t choice) {
 
 ApiNetwork::ApiNetwork(const Options& options, Scheduler& scheduler, Coverage& coverage)
     : scheduler_(scheduler), coverage_(coverage), weather_(options.nodes) {
+  slack_.setup().record_payloads = false;  // A long run would keep every version of every board.
   for (NodeIndex node = 0; node < options.nodes; ++node) {
     dice_.emplace_back(options.seed, "slack calls", node);
   }
@@ -123,6 +124,7 @@ void ApiNetwork::arrive(ExecutedCall sent, Fate fate, Duration back, const OnAns
       coverage_.reach(Mark::kCallRefused);
       const auto error = pick_error(sent.call.method, static_cast<std::uint64_t>(back.count()));
       reply.body = nlohmann::json{{"ok", false}, {"error", error}}.dump();
+      if (!sent.call.url.empty()) reply = {404, {}, "expired_url"};
       break;
     }
     case Fate::kRefused:
@@ -146,8 +148,8 @@ void ApiNetwork::arrive(ExecutedCall sent, Fate fate, Duration back, const OnAns
 
 slack::fake::WebReply ApiNetwork::perform(ExecutedCall& sent) {
   const node::ApiCall& call = sent.call;
-  slack::fake::WebReply reply =
-      slack_.perform(kRunBegins + scheduler_.now(), call.method, call.body, call.token, call.image);
+  slack::fake::WebReply reply = slack_.perform(kRunBegins + scheduler_.now(), call.method,
+                                               call.body, call.token, call.image, call.url);
   if (reply.status == 429) ++limits_met_;
   if (observer_) {
     sent.response = reply.body;

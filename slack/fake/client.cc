@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "crdt/base/check.h"
 #include "slack/fake/core/wire.h"
 #include "slack/text/ascii.h"
 #include "slack/text/form.h"
@@ -35,12 +36,19 @@ json button_payload(crdt::WallTime now, const json& blocks, std::string_view but
 
 // Returns an input's initial value in the notation of ModalInput.
 std::string initial_input(const json& element) {
-  std::string value =
-      string_at(element, "initial_value") + string_at(json_at(element, "initial_option"), "value");
+  std::string value = string_at(element, "initial_value") + string_at(element, "initial_user") +
+                      string_at(json_at(element, "initial_option"), "value");
   for (const json& option : json_at(element, "initial_options")) {
     value.append(string_at(option, "value")).append(",");
   }
+  for (const json& user : json_at(element, "initial_users")) {
+    value.append(user.get<std::string>()).append(",");
+  }
   return value;
+}
+
+crdt::Result<std::string> form_result(std::string body) {
+  return {boost::system::in_place_value, std::move(body)};
 }
 
 }  // namespace
@@ -52,50 +60,133 @@ std::string Client::command(crdt::WallTime now, const std::string& user, std::st
   const auto add = [&](std::string_view name, std::string_view value) {
     body.append("&").append(form_encode(name, value));
   };
-  add("team_id", setup_.team);
+  add("team_id", setup_.sender_team());
   if (!setup_.enterprise.empty()) add("enterprise_id", setup_.enterprise);
   add("is_enterprise_install", setup_.organization_install ? "true" : "false");
   add("channel_id", channel);
+  add("channel_name", channel_name(channel));
   add("user_id", user);
-  add("user_name", to_lower(user));
+  add("user_name", users_.handle(user));
   add("command", line.substr(0, space));
   add("text", line.substr(std::min(space + 1, line.size())));
+  add("response_url", responses_.issue_url(now, user, channel));
   add("trigger_id", views_.trigger(now, user));
   return body;
 }
 
-crdt::Result<std::string> Client::interaction(crdt::WallTime now, const std::string& user,
-                                              json payload) {
+// Slack hides the name of a DM, and of a private channel whose id starts with G.
+std::string Client::channel_name(const std::string& channel) {
+  const SlackChannel* known = directory_.find(channel);
+  if (known == nullptr) return channel.starts_with('D') ? "directmessage" : to_lower(channel);
+  return known->is_private && channel.starts_with('G') ? "privategroup" : known->name;
+}
+
+std::string Client::interaction(crdt::WallTime now, const std::string& user, json payload) {
   payload["api_app_id"] = kAppId;
-  payload["user"] = {{"id", user}, {"username", to_lower(user)}, {"team_id", setup_.team}};
+  payload["user"] = {
+      {"id", user}, {"username", users_.handle(user)}, {"team_id", setup_.sender_team()}};
   payload["team"] = payload["enterprise"] = nullptr;
-  if (!setup_.organization_install) payload["team"]["id"] = setup_.team;
+  if (!setup_.organization_install) payload["team"]["id"] = setup_.sender_team();
   if (!setup_.enterprise.empty()) payload["enterprise"]["id"] = setup_.enterprise;
   payload["is_enterprise_install"] = setup_.organization_install;
   payload["trigger_id"] = views_.trigger(now, user);
-  return {boost::system::in_place_value,
-          form_encode("payload", payload.dump(-1, ' ', false, json::error_handler_t::replace))};
+  return form_encode("payload", json_text(payload));
+}
+
+crdt::Result<std::string> Client::press_in_message(crdt::WallTime now, const std::string& user,
+                                                   const std::string& channel,
+                                                   const ChannelMessage& message,
+                                                   std::string_view button) {
+  json payload = button_payload(now, parse_json(message.blocks).value_or(json()), button);
+  if (payload.is_null()) return crdt::Error("the message has no button " + std::string(button));
+  const bool ephemeral = !message.seen_by.empty();
+  payload["container"] = {{"type", "message"},
+                          {"message_ts", message.ts},
+                          {"channel_id", channel},
+                          {"is_ephemeral", ephemeral}};
+  if (!message.thread_ts.empty()) payload["container"]["thread_ts"] = message.thread_ts;
+  payload["channel"] = {{"id", channel}, {"name", channel_name(channel)}};
+  // Slack does not keep the content of an ephemeral message.
+  if (!ephemeral) payload["message"] = channels_.describe(channel, message);
+  payload["response_url"] = responses_.issue_url(now, user, channel, message.ts);
+  return form_result(interaction(now, user, std::move(payload)));
 }
 
 crdt::Result<std::string> Client::press(crdt::WallTime now, const std::string& user,
                                         std::string_view message, std::string_view button,
                                         const std::string& channel) {
   const json shown = parse_json(message).value_or(json());
-  json payload = button_payload(now, shown.is_array() ? shown : json_at(shown, "blocks"), button);
-  if (payload.is_null()) return crdt::Error("the message has no button " + std::string(button));
-  payload["container"] = {{"type", "message"}, {"channel_id", channel}};
-  payload["channel"]["id"] = channel;
-  return interaction(now, user, std::move(payload));
+  if (shown.is_object() && !button_payload(now, json_at(shown, "blocks"), button).is_null()) {
+    const auto ts = responses_.show_reply(now, user, channel, message);
+    if (!ts) return ts.error();
+    return press_in_channel(now, user, button, channel, *ts);
+  }
+  // Blocks that match no message stand for an outdated copy on the user's screen.
+  ChannelMessage pressed{.ts = ts_text({}), .user = kBotUserId};
+  if (shown.is_array()) pressed.blocks = shown.dump();
+  for (const ChannelMessage& stored : channels_.messages(channel)) {
+    const bool visible = stored.seen_by.empty() || stored.seen_by == user;
+    if (visible && stored.blocks == pressed.blocks) pressed = stored;
+  }
+  return press_in_message(now, user, channel, pressed, button);
+}
+
+crdt::Result<std::string> Client::press_in_channel(crdt::WallTime now, const std::string& user,
+                                                   std::string_view button,
+                                                   const std::string& channel,
+                                                   std::string_view ts) {
+  const std::vector<ChannelMessage>& all = channels_.messages(channel);
+  for (auto message = all.rbegin(); message != all.rend(); ++message) {
+    if (!message->seen_by.empty() && message->seen_by != user) continue;
+    if (!ts.empty() && message->ts != ts) continue;
+    if (auto body = press_in_message(now, user, channel, *message, button)) return body;
+  }
+  return crdt::Error("no message shows the button " + std::string(button));
+}
+
+crdt::Result<std::string> Client::press_in_dm(crdt::WallTime now, const std::string& user,
+                                              std::string_view button) {
+  return press_in_channel(now, user, button, Directory::direct_channel(user));
+}
+
+crdt::Result<std::string> Client::press_in_view(crdt::WallTime now, const std::string& user,
+                                                const json& view, std::string_view button) {
+  json payload = button_payload(now, json_at(view, "blocks"), button);
+  if (payload.is_null()) return crdt::Error("no view shows the button " + std::string(button));
+  payload["container"] = {{"type", "view"}, {"view_id", view["id"]}};
+  payload["view"] = view;
+  return form_result(interaction(now, user, std::move(payload)));
 }
 
 crdt::Result<std::string> Client::press_in_modal(crdt::WallTime now, const std::string& user,
                                                  std::string_view button) {
-  const json view = views_.top(user);
-  json payload = button_payload(now, json_at(view, "blocks"), button);
-  if (payload.is_null()) return crdt::Error("no modal shows the button " + std::string(button));
-  payload["container"] = {{"type", "view"}, {"view_id", view["id"]}};
-  payload["view"] = view;
-  return interaction(now, user, std::move(payload));
+  return press_in_view(now, user, views_.top(user), button);
+}
+
+crdt::Result<std::string> Client::press_in_home(crdt::WallTime now, const std::string& user,
+                                                std::string_view button) {
+  return press_in_view(now, user, views_.home(user), button);
+}
+
+std::string Client::global_shortcut(crdt::WallTime now, const std::string& user,
+                                    std::string_view callback_id) {
+  return interaction(
+      now, user, {{"type", "shortcut"}, {"callback_id", callback_id}, {"action_ts", ts_text(now)}});
+}
+
+std::string Client::message_shortcut(crdt::WallTime now, const std::string& user,
+                                     std::string_view callback_id, const std::string& channel,
+                                     const std::string& ts) {
+  const ChannelMessage* message = channels_.find(channel, ts);
+  CHECK(message != nullptr);
+  return interaction(now, user,
+                     {{"type", "message_action"},
+                      {"callback_id", callback_id},
+                      {"action_ts", ts_text(now)},
+                      {"channel", {{"id", channel}, {"name", channel_name(channel)}}},
+                      {"message_ts", ts},
+                      {"message", channels_.describe(channel, *message)},
+                      {"response_url", responses_.issue_url(now, user, channel)}});
 }
 
 crdt::Result<std::string> Client::submit(crdt::WallTime now, const std::string& user,
@@ -118,7 +209,8 @@ crdt::Result<std::string> Client::submit(crdt::WallTime now, const std::string& 
     view["state"]["values"][block_id][action_id] = std::move(*state);
   }
   if (!unused.empty()) return crdt::Error("the modal has no input " + unused.begin()->first);
-  return interaction(now, user, {{"type", "view_submission"}, {"view", std::move(view)}});
+  return form_result(
+      interaction(now, user, {{"type", "view_submission"}, {"view", std::move(view)}}));
 }
 
 crdt::Result<json> Client::state_of(const json& element, const std::string& entered) {
@@ -126,8 +218,15 @@ crdt::Result<json> Client::state_of(const json& element, const std::string& ente
   json state{{"type", type}};
   if (type == "file_input") {
     state["files"] = entered.empty() ? json::array() : json::array({upload(entered)});
+  } else if (type == "users_select") {
+    state["selected_user"] = entered.empty() ? json() : json(entered);
+  } else if (type == "multi_users_select") {
+    const std::vector<std::string> users = split_list(entered, ", ");
+    const auto max = number_at(element, "max_selected_items");
+    if (max && std::cmp_greater(users.size(), *max)) return crdt::Error(" has too many users");
+    state["selected_users"] = users;
   } else if (element.contains("options")) {
-    const bool several = type == "checkboxes";
+    const bool several = type == "checkboxes" || type == "multi_static_select";
     const std::vector<std::string> values = split_list(entered, several ? "," : "");
     json chosen = json::array();
     for (const json& option : element["options"]) {

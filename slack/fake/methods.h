@@ -9,7 +9,8 @@ namespace slack::fake {
 struct MethodInfo {
   std::string_view name;
   int per_minute = 0;
-  std::string_view scope{};  // Empty if any token may call it.
+  // Empty if any token may call it. SlackWebApi replaces "channels:" by the channel's own kind.
+  std::string_view scope{};
   bool accepts_json = true;
 };
 

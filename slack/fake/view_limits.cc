@@ -16,19 +16,24 @@ namespace {
 using nlohmann::json;
 
 // Keeps the first broken rule. Each limit stands beside its field, as in Slack's reference.
-class ModalChecker {
+class ViewChecker {
  public:
-  std::string check(const json& view) {
-    require(string_at(view, "type") == "modal", "type", "must be modal");
-    require(view.contains("title"), "title", "is missing");
+  crdt::Result<void> check(const json& view, const std::string& type) {
+    const bool is_modal = type == "modal";
+    require(string_at(view, "type") == type, "type", "must be " + type);
+    require(!is_modal || view.contains("title"), "title", "is missing");
     require(!view.contains("state"), "state", "is set by Slack");
-    for (const char* name : {"title", "submit", "close"}) plain_text(view, name, 24);
+    for (const char* name : {"title", "submit", "close"}) {
+      require(is_modal || !view.contains(name), name, "is only for modals");
+      plain_text(view, name, 24);
+    }
     length(view, "private_metadata", 3'000);
     length(view, "callback_id", 255);
     const json& blocks = json_at(view, "blocks");
     require(blocks.is_array() && blocks.size() <= 100, "blocks", "must list at most 100 blocks");
-    for (const json& one : blocks) block(one, view.contains("submit"));
-    return error_;
+    for (const json& one : blocks) block(one, !is_modal || view.contains("submit"));
+    if (!error_.empty()) return crdt::Error(error_);
+    return {};
   }
 
  private:
@@ -78,7 +83,8 @@ class ModalChecker {
     plain_text(element, "placeholder", 150);
     const std::string type = string_at(element, "type");
     if (type == "radio_buttons" || type == "checkboxes") return options(element, 10);
-    if (type == "static_select") return options(element, 100);
+    if (type == "static_select" || type == "multi_static_select") return options(element, 100);
+    if (type == "users_select" || type == "multi_users_select") return users(element, type);
     if (type == "file_input") {
       const std::int64_t files = number_at(element, "max_files").value_or(1);
       return require(files >= 1 && files <= 10, "max_files", "must be 1 to 10");
@@ -89,11 +95,28 @@ class ModalChecker {
     length(element, "initial_value", static_cast<std::size_t>(max));
   }
 
+  void users(const json& element, const std::string& type) {
+    const bool several = type == "multi_users_select";
+    const char* initial = several ? "initial_users" : "initial_user";
+    const char* other = several ? "initial_user" : "initial_users";
+    require(!element.contains(other), other, "is not a field of " + type);
+    require(number_at(element, "max_selected_items").value_or(1) >= 1, "max_selected_items",
+            "must be at least 1");
+    if (!element.contains(initial)) return;
+    require(element[initial].is_array() == several, initial, "has a wrong type");
+    for (const json& user : several ? element[initial] : json::array({element[initial]})) {
+      const std::string id = user.is_string() ? user.get<std::string>() : "";
+      require(id.starts_with('U') || id.starts_with('W'), initial, "must be a user id");
+    }
+  }
+
   void options(const json& element, std::size_t max) {
     const json& all = json_at(element, "options");
     require(all.is_array() && !all.empty() && all.size() <= max, "options", "has a wrong length");
+    const bool is_menu = string_at(element, "type").ends_with("_select");
     for (const json& option : all) {
       text(option, "text", 75);
+      if (is_menu) plain_text(option, "text", 75);
       require(!string_at(option, "value").empty(), "value", "is empty");
       length(option, "value", 150);
     }
@@ -111,10 +134,8 @@ class ModalChecker {
 
 }  // namespace
 
-crdt::Result<void> check_modal(const json& view) {
-  const std::string error = ModalChecker().check(view);
-  if (!error.empty()) return crdt::Error(error);
-  return {};
-}
+crdt::Result<void> check_modal(const json& view) { return ViewChecker().check(view, "modal"); }
+
+crdt::Result<void> check_home(const json& view) { return ViewChecker().check(view, "home"); }
 
 }  // namespace slack::fake

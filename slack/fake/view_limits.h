@@ -1,4 +1,4 @@
-// Checks a modal against the limits in docs.slack.dev/reference/views and /reference/block-kit.
+// Checks a view against the limits in docs.slack.dev/reference/views and /reference/block-kit.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -9,5 +9,6 @@ namespace slack::fake {
 
 // The error names the first rule that the view breaks.
 [[nodiscard]] crdt::Result<void> check_modal(const nlohmann::json& view);
+[[nodiscard]] crdt::Result<void> check_home(const nlohmann::json& view);
 
 }  // namespace slack::fake

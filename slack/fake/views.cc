@@ -38,6 +38,11 @@ json Views::top(const std::string& user) const {
   return stack == stacks_.end() ? json() : json::parse(stack->second.back().json);
 }
 
+json Views::home(const std::string& user) const {
+  const auto found = homes_.find(user);
+  return found == homes_.end() ? json() : json::parse(found->second.json);
+}
+
 std::string Views::trigger(crdt::WallTime now, const std::string& user) {
   std::string id = ts_text(now) + '.' + std::to_string(++serial_);
   triggers_[id] = {user, now + kTriggerLifetime};
@@ -59,10 +64,29 @@ Views::View Views::complete(json view, std::string id) {
 json Views::call(crdt::WallTime now, std::string_view method, const json& arguments) {
   const json view = object_argument(arguments, "view");
   if (view.dump().size() > kViewBytesMax) return refusal("view_too_large");
-  if (const auto valid = check_modal(view); !valid) {
+  const bool is_home = method == "views.publish";
+  if (const auto valid = is_home ? check_home(view) : check_modal(view); !valid) {
     return refusal("invalid_arguments", valid.error().message);
   }
-  if (method == "views.update") return update(arguments, view);
+  json answer = is_home                    ? publish(arguments, view)
+                : method == "views.update" ? update(arguments, view)
+                                           : open(now, method, arguments, view);
+  if (true_at(answer, "ok")) payloads_.add(is_home ? "home" : "modal", method, view);
+  return answer;
+}
+
+json Views::publish(const json& arguments, const json& view) {
+  const std::string user = string_at(arguments, "user_id");
+  if (user.empty()) return refusal("invalid_arguments", "missing required field: user_id");
+  const json previous = home(user);
+  const std::string hash = string_at(arguments, "hash");
+  if (!hash.empty() && hash != string_at(previous, "hash")) return refusal("hash_conflict");
+  homes_[user] = complete(view, string_at(previous, "id"));
+  return {{"ok", true}, {"view", home(user)}};
+}
+
+json Views::open(crdt::WallTime now, std::string_view method, const json& arguments,
+                 const json& view) {
   const auto found = triggers_.find(string_at(arguments, "trigger_id"));
   if (found == triggers_.end()) return refusal("invalid_trigger_id");
   Trigger& trigger = found->second;
@@ -110,6 +134,7 @@ crdt::Result<void> Views::respond(const std::string& user, std::string_view body
   if (auto valid = check_modal(view); !valid) return valid;
   if (action == "push" && stack.size() == kViewStackMax) return crdt::Error("push_limit_reached");
   if (action == "push") stack.emplace_back();
+  payloads_.add("modal", "view_submission", view);
   stack.back() = complete(view, stack.back().id);
   return {};
 }

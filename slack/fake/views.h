@@ -1,4 +1,4 @@
-// Modals in the fake Slack: trigger ids, the views.* methods and each user's stack of open views.
+// Views in the fake Slack: trigger ids, the views.* methods, and each user's modals and Home tab.
 #pragma once
 
 #include <chrono>
@@ -11,7 +11,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
-#include "slack/fake/core/setup.h"
+#include "slack/fake/core/payload_log.h"
 
 namespace slack::fake {
 
@@ -19,11 +19,13 @@ class Views {
  public:
   static constexpr std::chrono::seconds kTriggerLifetime{3};
 
-  explicit Views(const SlackSetup& setup) : setup_(setup) {}
+  Views(const SlackSetup& setup, PayloadLog& payloads) : setup_(setup), payloads_(payloads) {}
 
   // The view that the user sees, with its "id" and "hash". Null if no modal is open.
   [[nodiscard]] nlohmann::json top(const std::string& user) const;
   void close(const std::string& user) { stacks_.erase(user); }
+  // The user's Home tab. Null until the app publishes one.
+  [[nodiscard]] nlohmann::json home(const std::string& user) const;
 
   // Applies the body of the app's response to a view_submission. Returns an error if the user sees
   // one: "block_id: text" for each field error, or the reason why the response is invalid.
@@ -32,7 +34,7 @@ class Views {
   // Returns a trigger id that opens one modal for the user.
   [[nodiscard]] std::string trigger(crdt::WallTime now, const std::string& user);
 
-  // Answers views.open, views.push and views.update.
+  // Answers views.open, views.push, views.update and views.publish.
   [[nodiscard]] nlohmann::json call(crdt::WallTime now, std::string_view method,
                                     const nlohmann::json& arguments);
 
@@ -50,10 +52,15 @@ class Views {
 
   // Fills in what Slack adds to a view. An empty `id` selects a new one.
   [[nodiscard]] View complete(nlohmann::json view, std::string id);
+  [[nodiscard]] nlohmann::json open(crdt::WallTime now, std::string_view method,
+                                    const nlohmann::json& arguments, const nlohmann::json& view);
+  [[nodiscard]] nlohmann::json publish(const nlohmann::json& arguments, const nlohmann::json& view);
   [[nodiscard]] nlohmann::json update(const nlohmann::json& arguments, const nlohmann::json& view);
 
   const SlackSetup& setup_;
+  PayloadLog& payloads_;
   std::map<std::string, Trigger> triggers_;
+  std::map<std::string, View> homes_;                // By user.
   std::map<std::string, std::vector<View>> stacks_;  // By user. No stack is empty.
   std::uint64_t serial_ = 0;
 };

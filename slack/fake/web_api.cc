@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "slack/fake/core/wire.h"
-#include "slack/fake/methods.h"
 #include "slack/fake/multipart.h"
 #include "slack/outbound/api_body.h"
 #include "slack/text/form.h"
@@ -27,18 +26,15 @@ DecodedCall decode_form_call(std::string_view body) {
   const auto form = Form::parse(body);
   if (!form) return {.error = "invalid_form_data"};
   DecodedCall decoded;
-  for (const char* name : {"channel",      "client_id",     "client_secret",
-                           "code",         "cursor",        "external_id",
-                           "grant_type",   "hash",          "include_all_metadata",
-                           "inclusive",    "latest",        "limit",
-                           "name",         "oldest",        "profile",
-                           "redirect_uri", "refresh_token", "text",
-                           "timestamp",    "trigger_id",    "ts",
-                           "user",         "value",         "view",
-                           "view_id"}) {
+  constexpr std::string_view kTextArguments =
+      "channel channel_id client_id client_secret code cursor exclude_archived external_id "
+      "filename force grant_type hash include_all_metadata inclusive initial_comment is_private "
+      "latest length limit name oldest profile redirect_uri refresh_token return_im team_id text "
+      "thread_ts timestamp trigger_id ts types user user_id users value view view_id";
+  for (const std::string& name : split_list(kTextArguments, " ")) {
     if (!form->at(name).empty()) decoded.arguments[name] = to_valid_utf8(form->at(name));
   }
-  for (const char* name : {"blocks", "metadata"}) {
+  for (const char* name : {"blocks", "files", "metadata"}) {
     if (auto value = parse_json(form->at(name))) decoded.arguments[name] = std::move(*value);
   }
   return decoded;
@@ -65,7 +61,7 @@ DecodedCall decode_call(const WebCall& call, const MethodInfo& method) {
 }  // namespace
 
 WebReply SlackWebApi::call(crdt::WallTime now, const WebCall& call) {
-  const auto reply = [](const json& body) { return WebReply{200, {}, body.dump()}; };
+  const auto reply = [](const json& body) { return WebReply{200, {}, json_text(body)}; };
   ++calls_[call.method];
   users_.expire(now);
   const MethodInfo* method = find_method(call.method);
@@ -76,11 +72,11 @@ WebReply SlackWebApi::call(crdt::WallTime now, const WebCall& call) {
   if (method->scope == "users.profile:write" && grant->is_bot()) {
     return reply(refusal("not_allowed_token_type"));
   }
-  if (!method->scope.empty() && !grant->allows(method->scope)) {
-    return reply({{"ok", false}, {"error", "missing_scope"}, {"needed", method->scope}});
-  }
   const DecodedCall decoded = decode_call(call, *method);
   if (!decoded.error.empty()) return reply(refusal(decoded.error));
+  if (const auto needed = missing_scope(*method, *grant, decoded.arguments); !needed.empty()) {
+    return reply({{"ok", false}, {"error", "missing_scope"}, {"needed", needed}});
+  }
   if (setup_.rate_limits) {
     const std::string channel = string_at(decoded.arguments, "channel");
     const auto wait = limits_.take(now, call.method, channel.empty() ? grant->user : channel);
@@ -91,10 +87,46 @@ WebReply SlackWebApi::call(crdt::WallTime now, const WebCall& call) {
 }
 
 WebReply SlackWebApi::perform(crdt::WallTime now, std::string_view method, std::string arguments,
-                              std::string_view token, std::string image) {
+                              std::string_view token, std::string image, std::string_view url) {
+  if (!url.empty()) return post(now, url, arguments);
   ApiBody body = api_body(method, std::move(arguments));
   return call(now, {std::string(method), bearer(token), std::string(body.content_type),
                     std::move(body.bytes), std::move(image)});
+}
+
+WebReply SlackWebApi::post(crdt::WallTime now, std::string_view url, std::string_view body) {
+  if (url.starts_with(setup_.base_url)) url.remove_prefix(setup_.base_url.size());
+  const bool uploads = url.starts_with(Uploads::kPath);
+  const std::string method = uploads ? "upload_url" : "response_url";
+  ++calls_[method];
+  if (!refusals_[method].empty()) return {400, {}, refusals_[method]};
+  return uploads ? uploads_.post(url, body) : responses_.post(now, url, body);
+}
+
+std::string SlackWebApi::missing_scope(const MethodInfo& method, const TokenGrant& grant,
+                                       const json& arguments) {
+  const auto unless_granted = [&](const std::string& scope) {
+    return scope.empty() || grant.allows(scope) ? std::string() : scope;
+  };
+  const std::string types = string_at(arguments, "types");
+  if (method.name == "users.conversations" && !types.empty()) {
+    for (const std::string& type : split_list(types, ", ")) {
+      const std::string kind = type == "public_channel"    ? "channels"
+                               : type == "private_channel" ? "groups"
+                                                           : type;
+      if (!grant.allows(kind + ":read")) return kind + ":read";
+    }
+    return {};
+  }
+  if (!method.scope.starts_with("channels:") || method.name == "conversations.join") {
+    return unless_granted(std::string(method.scope));
+  }
+  const SlackChannel* channel = directory_.find(string_at(arguments, "channel"));
+  std::string kind = flag_argument(arguments, "is_private") ? "groups" : "channels";
+  if (channel != nullptr && channel->is_private) kind = channel->is_direct() ? "im" : "groups";
+  if (method.name == "conversations.invite" && grant.allows(kind + ":write.invites")) return {};
+  const std::string action(method.scope.substr(method.scope.find(':')));
+  return unless_granted(kind + (action == ":manage" && kind != "channels" ? ":write" : action));
 }
 
 json SlackWebApi::answer(crdt::WallTime now, const std::string& method, const TokenGrant& grant,
@@ -105,6 +137,9 @@ json SlackWebApi::answer(crdt::WallTime now, const std::string& method, const To
     oauth_.revoke(now, grant.user);
     return {{"ok", true}, {"revoked", true}};
   }
+  if (auto answered = directory_.call(method, arguments)) return *std::move(answered);
+  if (method == "files.getUploadURLExternal") return uploads_.start(arguments);
+  if (method == "files.completeUploadExternal") return uploads_.complete(now, arguments);
   if (method.starts_with("users.")) return users_.call(now, method, grant.user, arguments, image);
   if (method.starts_with("views.")) return views_.call(now, method, arguments);
   return channels_.call(now, method, arguments);

@@ -3,7 +3,6 @@
 // with "ok" and perhaps "error", or 429 with Retry-After. Memory grows with use.
 #pragma once
 
-#include <chrono>
 #include <cstdint>
 #include <map>
 #include <nlohmann/json_fwd.hpp>
@@ -13,9 +12,12 @@
 
 #include "crdt/base/instant.h"
 #include "slack/fake/channels/channels.h"
+#include "slack/fake/channels/people.h"
+#include "slack/fake/channels/uploads.h"
 #include "slack/fake/client.h"
 #include "slack/fake/core/users.h"
 #include "slack/fake/limits.h"
+#include "slack/fake/methods.h"
 #include "slack/fake/oauth.h"
 
 namespace slack::fake {
@@ -26,12 +28,6 @@ struct WebCall {
   std::string content_type;
   std::string body;
   std::string image{};  // For callers in the same process: replaces a multipart body.
-};
-
-struct WebReply {
-  int status = 200;
-  std::chrono::seconds retry_after{0};
-  std::string body;
 };
 
 class SlackWebApi {
@@ -48,9 +44,14 @@ class SlackWebApi {
   [[nodiscard]] WebReply call(crdt::WallTime now, const WebCall& call);
 
   // Performs the fields of a node::ApiCall, encoded as the node's client encodes them. An empty
-  // `token` selects the constructor's.
+  // `token` selects the constructor's. With a `url`, this is post().
   [[nodiscard]] WebReply perform(crdt::WallTime now, std::string_view method, std::string arguments,
-                                 std::string_view token = {}, std::string image = {});
+                                 std::string_view token = {}, std::string image = {},
+                                 std::string_view url = {});
+
+  // Answers a POST to a response_url or an upload_url, by URL or path. For calls() and refuse(),
+  // these count as the methods "response_url" and "upload_url".
+  [[nodiscard]] WebReply post(crdt::WallTime now, std::string_view url, std::string_view body);
 
   // Answers a GET of an avatar or a private file, by URL or path: 200, 403 or 404.
   [[nodiscard]] WebReply download(crdt::WallTime now, std::string_view url,
@@ -68,6 +69,12 @@ class SlackWebApi {
   [[nodiscard]] Files& files() { return files_; }
   [[nodiscard]] Views& views() { return views_; }
   [[nodiscard]] Client& client() { return client_; }
+  [[nodiscard]] People& people() { return people_; }
+  [[nodiscard]] Directory& directory() { return directory_; }
+  [[nodiscard]] Responses& responses() { return responses_; }
+
+  // Every message and view of the app that passed the limit checks, oldest first.
+  [[nodiscard]] const std::vector<AcceptedPayload>& accepted() const { return payloads_.all(); }
 
   // Refuses every call of `method` with this error code. An empty code ends that.
   void refuse(const std::string& method, std::string error) {
@@ -76,18 +83,20 @@ class SlackWebApi {
   // How often `method` was called, including refused calls.
   [[nodiscard]] std::uint64_t calls(const std::string& method) const;
 
-  // What people do and see in channels. See Channels.
+  // Removes the bot from a channel or adds it, without an event.
+  void expel(const std::string& channel) { directory_.at(channel).members.erase(kBotUserId); }
+  void invite(const std::string& channel) { directory_.at(channel).members.insert(kBotUserId); }
+
+  // What people see. See Channels.
   using Posted = Channels::Posted;
-  void say(crdt::WallTime now, const std::string& channel, std::string user, std::string text) {
-    channels_.say(now, channel, std::move(user), std::move(text));
-  }
-  void expel(const std::string& channel) { channels_.expel(channel); }
-  void invite(const std::string& channel) { channels_.invite(channel); }
   [[nodiscard]] const std::vector<ChannelMessage>& messages(std::string_view channel) const {
     return channels_.messages(channel);
   }
   [[nodiscard]] const std::vector<ChannelMessage>& direct_messages(const std::string& user) const {
-    return messages(Channels::direct_channel(user));
+    return messages(Directory::direct_channel(user));
+  }
+  [[nodiscard]] std::vector<ChannelMessage> ephemeral_messages(std::string_view user) const {
+    return channels_.ephemeral_messages(user);
   }
   [[nodiscard]] std::vector<std::string> channels() const { return channels_.ids(); }
   [[nodiscard]] const std::vector<Posted>& posted() const { return channels_.posted(); }
@@ -97,6 +106,9 @@ class SlackWebApi {
 
   [[nodiscard]] Json answer(crdt::WallTime now, const std::string& method, const TokenGrant& grant,
                             const Json& arguments, const std::string& image);
+  // Returns a scope that the call needs and the token lacks, or an empty string.
+  [[nodiscard]] std::string missing_scope(const MethodInfo& method, const TokenGrant& grant,
+                                          const Json& arguments);
   [[nodiscard]] Json identify(crdt::WallTime now, const TokenGrant& grant) const;
 
   std::string token_;
@@ -105,12 +117,17 @@ class SlackWebApi {
   Files files_{setup_};
   Users users_{setup_, files_, events_};
   OAuth oauth_{setup_, events_, token_};
-  Views views_{setup_};
-  Client client_{setup_, views_, files_};
+  PayloadLog payloads_{setup_};
+  Directory directory_{setup_, users_};
+  Channels channels_{setup_, directory_, events_, payloads_};
+  People people_{setup_, directory_, channels_, events_};
+  Responses responses_{setup_, channels_, payloads_};
+  Uploads uploads_{setup_, directory_, channels_};
+  Views views_{setup_, payloads_};
+  Client client_{setup_, users_, views_, files_, directory_, channels_, responses_};
   SlackLimits limits_;
   std::map<std::string, std::string> refusals_;
   std::map<std::string, std::uint64_t> calls_;
-  Channels channels_{users_};
 };
 
 }  // namespace slack::fake

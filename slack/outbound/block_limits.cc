@@ -13,6 +13,8 @@ namespace {
 
 using nlohmann::json;
 
+constexpr std::size_t kButtonUrlCharsMax = 3000;  // From Slack's reference.
+
 std::size_t length_at(const json& object, std::string_view name) {
   return utf8_length(string_at(object, name));
 }
@@ -39,10 +41,11 @@ class Checker {
   }
 
   void block(const json& block) {
-    id(block, "block_id");
+    id(block, "block_id", block_ids_);
+    action_ids_.clear();  // An action_id must be unique only within its block.
     const std::string type = string_at(block, "type");
     if (type == "section") return section(block);
-    if (type == "header") return text(member(block, "text"), 1, kHeaderCharsMax, type);
+    if (type == "header") return plain_text(block, kHeaderCharsMax, type);
     if (type == "context") return elements(block, type, kContextElementsMax);
     if (type == "actions") return elements(block, type, kActionsMax);
     if (type != "divider") fail("there is no block type \"" + type + '"');
@@ -78,17 +81,28 @@ class Checker {
 
   void element(const json& element) {
     if (string_at(element, "type") != "button") return fail("an element that is no button");
-    text(member(element, "text"), 1, kButtonCharsMax, "button");
+    plain_text(element, kButtonCharsMax, "button");
+    if (element.contains("value") && length_at(element, "value") == 0) {
+      fail("a button's value is empty");
+    }
+    const std::string style = element.contains("style") ? string_at(element, "style") : "primary";
+    if (style != "primary" && style != "danger") fail("a button's style is unknown");
+    if (length_at(element, "url") > kButtonUrlCharsMax) fail("a button's url is too long");
     if (length_at(element, "value") > kButtonValueCharsMax) fail("a button's value is too long");
-    id(element, "action_id");
+    id(element, "action_id", action_ids_);
   }
 
-  void id(const json& object, std::string_view name) {
+  void id(const json& object, std::string_view name, std::set<std::string>& used) {
     const std::string value = string_at(object, name);
     if (value.empty()) return;
     if (utf8_length(value) > kIdCharsMax) fail(std::string(name) + " is too long");
-    if (!ids_.insert(std::string(name) + '=' + value).second) {
-      fail(std::string(name) + " occurs twice");
+    if (!used.insert(value).second) fail(std::string(name) + " occurs twice");
+  }
+
+  void plain_text(const json& owner, std::size_t max, const std::string& of) {
+    text(member(owner, "text"), 1, max, of);
+    if (string_at(child(owner, "text"), "type") != "plain_text") {
+      fail("the text of a " + of + " is not plain_text");
     }
   }
 
@@ -103,7 +117,8 @@ class Checker {
   }
 
   std::optional<std::string> failure_;
-  std::set<std::string> ids_;
+  std::set<std::string> block_ids_;
+  std::set<std::string> action_ids_;
   std::size_t chars_ = 0;
 };
 

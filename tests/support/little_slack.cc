@@ -17,7 +17,7 @@ node::ApiAnswer LittleSlack::answer(const node::ApiCall& call) {
   const Fault now = std::exchange(fault, Fault::kNone);
   if (now == Fault::kRateLimited) return {call.call, 429, retry_after, ""};
   if (now == Fault::kCallLost) return {call.call, 0, {}, ""};
-  if (!refusal.empty()) {
+  if (!refusal.empty() && call.url.empty()) {
     return {call.call, 200, {}, json{{"ok", false}, {"error", refusal}}.dump()};
   }
   std::string body = perform(call);
@@ -26,9 +26,19 @@ node::ApiAnswer LittleSlack::answer(const node::ApiCall& call) {
 }
 
 std::string LittleSlack::perform(const node::ApiCall& call) {
-  const json asked = json::parse(call.body);
+  if (!call.url.empty()) {
+    url_posts_.push_back(call);
+    return "ok";
+  }
+  json asked = json::parse(call.body);
   for (const std::string& key : {std::string(call.method), asked.value("channel", "")}) {
     if (errors.contains(key)) return json{{"ok", false}, {"error", errors[key]}}.dump();
+  }
+  if (!asked.contains("channel")) return R"({"ok":false,"error":"unknown_method"})";
+  if (call.method == "conversations.info" || call.method == "conversations.join") {
+    const json channel{
+        {"id", asked["channel"]}, {"name", "incident"}, {"is_private", false}, {"is_member", true}};
+    return json{{"ok", true}, {"channel", channel}}.dump();
   }
   std::vector<LittleMessage>& messages = channels_[asked["channel"]];
   if (call.method == "conversations.history") {
@@ -46,7 +56,7 @@ std::string LittleSlack::perform(const node::ApiCall& call) {
     last_micros_ = std::max(last_micros_ + 1, now.time_since_epoch().count());
     const std::string ts = std::to_string(last_micros_).insert(10, ".");
     messages.push_back({ts, asked["text"], asked["blocks"].dump(),
-                        asked["metadata"]["event_payload"]["id"], false});
+                        asked.value(json::json_pointer("/metadata/event_payload/id"), ""), false});
     return json{{"ok", true}, {"ts", ts}}.dump();
   }
   const std::string name = asked.value("ts", asked.value("timestamp", ""));

@@ -51,6 +51,9 @@ HttpAnswer SlackSite::answer(crdt::WallTime now, const HttpRequest& request) {
   for (auto& workspace : workspaces_) {
     const std::string folder = "/" + workspace.setup().team;
     if (!target.starts_with(folder + "/")) continue;
+    if (request.method == "POST") {
+      return site_answer(workspace.post(now, target.substr(folder.size()), request.body));
+    }
     const auto file = workspace.download(now, target.substr(folder.size()), request.authorization);
     return site_answer(file,
                        file.status == 200 ? slack::picture_media_type(file.body) : "text/plain");

@@ -2,7 +2,7 @@
 //
 //   /api/METHOD           The Web API. A valid access token or OAuth code selects the workspace.
 //   /oauth/v2/authorize   The consent page. With "&user=ID", that user presses Allow.
-//   /TEAM/...             Avatars and files.
+//   /TEAM/...             Avatars and files. With POST, a response_url or an upload_url.
 #pragma once
 
 #include <deque>

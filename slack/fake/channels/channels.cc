@@ -1,9 +1,7 @@
 #include "slack/fake/channels/channels.h"
 
 #include <algorithm>
-#include <charconv>
 #include <nlohmann/json.hpp>
-#include <optional>
 #include <utility>
 
 #include "slack/fake/core/wire.h"
@@ -11,177 +9,163 @@
 #include "slack/text/json_reader.h"
 
 namespace slack::fake {
-namespace {
 
 using nlohmann::json;
 
-constexpr std::size_t kPageMax = 999;
-constexpr std::size_t kPageUsual = 100;
-constexpr std::string_view kCursor = "before:";
-
-bool is_channel(std::string_view id) { return id.size() > 1 && (id[0] == 'C' || id[0] == 'G'); }
-
-bool is_true(const json& arguments, std::string_view name) {
-  const std::string value = slack::string_at(arguments, name);
-  return value == "true" || value == "1";
-}
-
-// What Slack would not show, in its words.
-std::optional<json> refused(const json& message) {
-  const json* blocks = slack::member(message, "blocks");
-  const bool no_blocks = blocks == nullptr || blocks->empty();
-  if (slack::string_at(message, "text").empty() && no_blocks) return refusal("no_text");
-  if (const auto fits = slack::check_parsed_message(message); !fits) {
+json message_refusal(const json& message) {
+  if (string_at(message, "text").empty() && json_at(message, "blocks").empty()) {
+    return refusal("no_text");
+  }
+  if (const auto fits = check_parsed_message(message); !fits) {
     const std::string& why = fits.error().message;
     if (why.find("fallback") != std::string::npos) return refusal("msg_too_long");
     if (why.find("together") != std::string::npos) return refusal("msg_blocks_too_long");
     return refusal("invalid_blocks", why);
   }
-  const json* metadata = slack::member(message, "metadata");
-  if (metadata == nullptr || metadata->empty()) return std::nullopt;
-  const json* payload = slack::member(*metadata, "event_payload");
-  if (slack::string_at(*metadata, "event_type").empty() || !payload || !payload->is_object()) {
+  const json& metadata = json_at(message, "metadata");
+  if (metadata.empty()) return nullptr;
+  if (string_at(metadata, "event_type").empty() ||
+      !json_at(metadata, "event_payload").is_object()) {
     return refusal("invalid_metadata_format");
   }
-  return std::nullopt;
+  return nullptr;
 }
 
-// Takes over what is there; an empty array or object takes away what was.
-void write(ChannelMessage& message, const json& arguments) {
-  if (arguments.contains("text")) message.text = slack::string_at(arguments, "text");
+void write_message(ChannelMessage& message, const json& arguments) {
+  if (arguments.contains("text")) message.text = string_at(arguments, "text");
   const auto take = [&](const char* name, std::string& into) {
-    const json* value = slack::member(arguments, name);
+    const json* value = member(arguments, name);
     if (value != nullptr) into = value->empty() ? "" : value->dump();
   };
   take("blocks", message.blocks);
   take("metadata", message.metadata);
 }
 
-json to_json(const ChannelMessage& message, const std::string& channel, bool with_metadata) {
-  json out{{"type", "message"}, {"user", message.user}, {"text", message.text}, {"ts", message.ts}};
-  if (message.user == kBotUserId) out["bot_id"] = kBotId;
-  if (!message.blocks.empty()) out["blocks"] = json::parse(message.blocks);
-  if (with_metadata && !message.metadata.empty()) out["metadata"] = json::parse(message.metadata);
-  if (message.pinned) out["pinned_to"] = {channel};
-  if (message.edits > 0) out["edited"] = {{"user", message.user}, {"ts", message.ts}};
-  return out;
-}
-
-}  // namespace
-
 json Channels::call(crdt::WallTime now, const std::string& method, json arguments) {
-  std::string channel = slack::string_at(arguments, "channel");
-  if (method == "chat.postMessage" && users_.find(channel) != nullptr) {
-    arguments["channel"] = channel = direct_channel(channel);
+  std::string channel = string_at(arguments, "channel");
+  const bool posts = method == "chat.postMessage";
+  if (posts && directory_.find(channel) == nullptr) channel = Directory::direct_channel(channel);
+  const bool reads = method.starts_with("conversations.") || method == "reactions.get";
+  if (const auto error = directory_.access_error(channel, !reads); !error.empty()) {
+    return refusal(error);
   }
-  const bool direct = channel.starts_with('D') && users_.find(channel.substr(1)) != nullptr;
-  if (!direct && !is_channel(channel)) return refusal("channel_not_found");
-  if (closed_.contains(channel)) return refusal("not_in_channel");
-  if (method == "chat.postMessage") return post(now, arguments, false);
-  if (method == "chat.postEphemeral") return post(now, arguments, true);
-  if (method == "chat.update") return update(arguments);
-  if (method == "chat.delete") return erase(arguments);
-  if (method == "pins.add") return pin(arguments, true);
-  if (method == "pins.remove") return pin(arguments, false);
-  if (method == "conversations.history") return history(arguments);
-  return refusal("unknown_method");
+  if (posts || method == "chat.postEphemeral") return post(now, channel, arguments, !posts);
+  if (method == "conversations.history") return history(channel, arguments);
+  if (method == "conversations.replies") return replies(channel, arguments);
+  return change(now, method, channel, arguments);
 }
 
-json Channels::post(crdt::WallTime now, const json& arguments, bool ephemeral) {
-  if (auto no = refused(arguments)) return *std::move(no);
-  const std::string channel = slack::string_at(arguments, "channel");
-  ChannelMessage message;
+json Channels::post(crdt::WallTime now, const std::string& channel, const json& arguments,
+                    bool ephemeral) {
+  if (json refused = message_refusal(arguments); !refused.is_null()) return refused;
+  ChannelMessage draft;
   if (ephemeral) {
-    message.seen_by = slack::string_at(arguments, "user");
-    if (message.seen_by.empty()) return refusal("user_not_in_channel");
+    draft.seen_by = string_at(arguments, "user");
+    if (draft.seen_by.empty() || !directory_.at(channel).contains(draft.seen_by)) {
+      return refusal("user_not_in_channel");
+    }
   }
-  message.ts = next_ts(now);
-  message.user = kBotUserId;
-  write(message, arguments);
-  json answer{{"ok", true}, {"channel", channel}};
-  if (ephemeral) {
-    answer["message_ts"] = message.ts;
-  } else {
-    answer["ts"] = message.ts;
-    answer["message"] = to_json(message, channel, true);
-    posted_.push_back({now, channel, message.ts, message.metadata});
-  }
-  channels_[channel].push_back(std::move(message));
-  return answer;
-}
-
-json Channels::update(const json& arguments) {
-  ChannelMessage* message = find(arguments, "ts");
-  if (message == nullptr) return refusal("message_not_found");
-  if (message->user != kBotUserId) return refusal("cant_update_message");
-  if (auto no = refused(arguments)) return *std::move(no);
-  write(*message, arguments);
-  ++message->edits;
+  draft.user = kBotUserId;
+  draft.thread_ts = string_at(arguments, "thread_ts");
+  write_message(draft, arguments);
+  const ChannelMessage& message = append(now, channel, std::move(draft));
+  payloads_.add("message", ephemeral ? "chat.postEphemeral" : "chat.postMessage", arguments);
+  if (ephemeral) return {{"ok", true}, {"channel", channel}, {"message_ts", message.ts}};
+  posted_.push_back({now, channel, message.ts, message.metadata});
   return {{"ok", true},
-          {"channel", slack::string_at(arguments, "channel")},
-          {"ts", message->ts},
-          {"text", message->text}};
+          {"channel", channel},
+          {"ts", message.ts},
+          {"message", describe(channel, message)}};
 }
 
-json Channels::erase(const json& arguments) {
-  const ChannelMessage* message = find(arguments, "ts");
-  if (message == nullptr) return refusal("message_not_found");
-  if (message->user != kBotUserId) return refusal("cant_delete_message");
-  const std::string channel = slack::string_at(arguments, "channel");
-  const std::string ts = message->ts;
-  std::erase_if(channels_[channel], [&](const ChannelMessage& one) { return one.ts == ts; });
-  return {{"ok", true}, {"channel", channel}, {"ts", ts}};
-}
-
-json Channels::pin(const json& arguments, bool pinned) {
-  ChannelMessage* message = find(arguments, "timestamp");
-  if (message == nullptr) return refusal("message_not_found");
-  if (message->pinned == pinned) return refusal(pinned ? "already_pinned" : "no_pin");
-  message->pinned = pinned;
-  return {{"ok", true}};
-}
-
-// Newest first, as many as fit a page.
-json Channels::history(const json& arguments) const {
-  const std::string channel = slack::string_at(arguments, "channel");
-  const std::string limit = slack::string_at(arguments, "limit");
-  std::size_t most = kPageUsual;
-  std::from_chars(limit.data(), limit.data() + limit.size(), most);
-  most = std::clamp<std::size_t>(most, 1, kPageMax);
-  const bool inclusive = is_true(arguments, "inclusive");
-  const std::string oldest = slack::string_at(arguments, "oldest");
-  const std::string latest = slack::string_at(arguments, "latest");
-  std::string before = slack::string_at(arguments, "cursor");
-  if (!before.empty() && !before.starts_with(kCursor)) return refusal("invalid_cursor");
-  if (!before.empty()) before.erase(0, kCursor.size());
-  const bool with_metadata = is_true(arguments, "include_all_metadata");
-
-  json page = json::array();
-  std::string last;
-  bool more = false;
-  const std::vector<ChannelMessage>& all = messages(channel);
-  for (auto message = all.rbegin(); message != all.rend(); ++message) {
-    const std::string& ts = message->ts;  // All are of one length: they compare as numbers do.
-    if (!message->seen_by.empty() || (!before.empty() && ts >= before)) continue;
-    if (!latest.empty() && (inclusive ? ts > latest : ts >= latest)) continue;
-    if (!oldest.empty() && (inclusive ? ts < oldest : ts <= oldest)) continue;
-    more = page.size() == most;
-    if (more) break;
-    page.push_back(to_json(*message, channel, with_metadata));
-    last = ts;
+// Answers the methods that name one message.
+json Channels::change(crdt::WallTime now, const std::string& method, const std::string& channel,
+                      const json& arguments) {
+  const std::string ts = string_at(arguments, method.starts_with("chat.") ? "ts" : "timestamp");
+  ChannelMessage* message = find(channel, ts);
+  if (message == nullptr || !message->seen_by.empty()) return refusal("message_not_found");
+  json answer{{"ok", true}, {"channel", channel}};
+  if (method == "reactions.get") {
+    answer["type"] = "message";
+    answer["message"] = with_permalink(channel, *message);
+    return answer;
   }
-  json answer{{"ok", true}, {"messages", std::move(page)}, {"has_more", more}};
-  if (more) answer["response_metadata"] = {{"next_cursor", std::string(kCursor) + last}};
+  if (method.starts_with("pins.")) {
+    const bool pinned = method == "pins.add";
+    if (message->pinned == pinned) return refusal(pinned ? "already_pinned" : "no_pin");
+    message->pinned = pinned;
+    if (setup_.own_pin_events) report_pin(now, channel, *message, kBotUserId);
+    return {{"ok", true}};
+  }
+  const bool deletes = method == "chat.delete";
+  if (message->user != kBotUserId) {
+    return refusal(deletes ? "cant_delete_message" : "cant_update_message");
+  }
+  answer["ts"] = ts;
+  if (deletes) {
+    remove(channel, ts);
+    return answer;
+  }
+  if (json refused = message_refusal(arguments); !refused.is_null()) return refused;
+  payloads_.add("message", method, arguments);
+  write_message(*message, arguments);
+  mark_edited(now, *message);
+  answer["text"] = message->text;
   return answer;
 }
 
-void Channels::say(crdt::WallTime now, const std::string& channel, std::string user,
-                   std::string text) {
-  ChannelMessage message;
+ChannelMessage& Channels::append(crdt::WallTime now, const std::string& channel,
+                                 ChannelMessage message) {
+  if (!message.thread_ts.empty()) {
+    const ChannelMessage* parent = find(channel, message.thread_ts);
+    if (parent == nullptr) message.thread_ts.clear();
+    if (parent != nullptr && !parent->thread_ts.empty()) message.thread_ts = parent->thread_ts;
+  }
   message.ts = next_ts(now);
-  message.user = std::move(user);
-  message.text = std::move(text);
-  channels_[channel].push_back(std::move(message));
+  return channels_[channel].emplace_back(std::move(message));
+}
+
+ChannelMessage* Channels::find(std::string_view channel, std::string_view ts) {
+  const auto found = channels_.find(channel);
+  if (found == channels_.end()) return nullptr;
+  const auto message = std::ranges::find(found->second, ts, &ChannelMessage::ts);
+  return message == found->second.end() ? nullptr : &*message;
+}
+
+void Channels::mark_edited(crdt::WallTime now, ChannelMessage& message) {
+  ++message.edits;
+  message.edited_ts = next_ts(now);
+}
+
+void Channels::remove(const std::string& channel, std::string_view ts) {
+  std::vector<ChannelMessage>& all = channels_[channel];
+  const auto message = std::ranges::find(all, ts, &ChannelMessage::ts);
+  if (message != all.end()) all.erase(message);
+}
+
+void Channels::move_all(const std::string& channel, const std::string& new_channel) {
+  auto entry = channels_.extract(channel);
+  if (!entry.empty()) channels_[new_channel] = std::move(entry.mapped());
+}
+
+void Channels::report_pin(crdt::WallTime now, const std::string& channel,
+                          const ChannelMessage& message, const std::string& user) {
+  const auto pins = std::ranges::count_if(messages(channel), &ChannelMessage::pinned);
+  const json item{{"type", "message"},
+                  {"created", unix_seconds(now)},
+                  {"created_by", user},
+                  {"channel", channel},
+                  {"message", with_permalink(channel, message)}};
+  json event{{"type", message.pinned ? "pin_added" : "pin_removed"},
+             {"user", user},
+             {"channel_id", channel},
+             {"item", item},
+             {"item_user", message.user},
+             {"pin_count", pins}};
+  event["pinned_info"] = {
+      {"channel", channel}, {"pinned_by", user}, {"pinned_ts", unix_seconds(now)}};
+  if (!message.pinned) event["has_pins"] = pins > 0;
+  events_.push(now, std::move(event));
 }
 
 const std::vector<ChannelMessage>& Channels::messages(std::string_view channel) const {
@@ -190,18 +174,21 @@ const std::vector<ChannelMessage>& Channels::messages(std::string_view channel) 
   return found == channels_.end() ? kNone : found->second;
 }
 
+std::vector<ChannelMessage> Channels::ephemeral_messages(std::string_view user) const {
+  std::vector<ChannelMessage> seen;
+  for (const auto& [channel, all] : channels_) {
+    for (const ChannelMessage& message : all) {
+      if (message.seen_by == user) seen.push_back(message);
+    }
+  }
+  std::ranges::sort(seen, {}, &ChannelMessage::ts);
+  return seen;
+}
+
 std::vector<std::string> Channels::ids() const {
   std::vector<std::string> names;
   for (const auto& [name, messages] : channels_) names.push_back(name);
   return names;
-}
-
-ChannelMessage* Channels::find(const json& arguments, std::string_view field) {
-  const std::string ts = slack::string_at(arguments, field);
-  for (ChannelMessage& message : channels_[slack::string_at(arguments, "channel")]) {
-    if (message.ts == ts && message.seen_by.empty()) return &message;
-  }
-  return nullptr;
 }
 
 std::string Channels::next_ts(crdt::WallTime now) {

@@ -12,7 +12,7 @@ using nlohmann::json;
 
 void EventQueue::push(crdt::WallTime now, json event) {
   last_ = std::max(now, last_ + std::chrono::microseconds(1));
-  event["event_ts"] = ts_text(last_);
+  event.emplace("event_ts", ts_text(last_));
   json authorization{{"enterprise_id", nullptr},
                      {"team_id", setup_.team},
                      {"user_id", kBotUserId},
@@ -20,7 +20,8 @@ void EventQueue::push(crdt::WallTime now, json event) {
                      {"is_enterprise_install", setup_.organization_install}};
   json envelope{{"type", "event_callback"},
                 {"api_app_id", kAppId},
-                {"team_id", setup_.team},
+                {"team_id", setup_.sender_team()},
+                {"context_team_id", setup_.sender_team()},
                 {"event_id", "Ev" + std::to_string(last_.time_since_epoch().count())},
                 {"event_time", unix_seconds(last_)},
                 {"is_ext_shared_channel", false},
@@ -31,7 +32,7 @@ void EventQueue::push(crdt::WallTime now, json event) {
   if (setup_.organization_install) authorization["team_id"] = nullptr;
   envelope["authorizations"].push_back(std::move(authorization));
   queue_.push_back(
-      {string_at(event, "type"), string_at(json_at(event, "user"), "id"), envelope.dump()});
+      {string_at(event, "type"), string_at(json_at(event, "user"), "id"), json_text(envelope)});
 }
 
 }  // namespace slack::fake

@@ -13,7 +13,7 @@
 namespace slack::fake {
 
 struct OutgoingEvent {
-  std::string type;  // "user_change", "tokens_revoked" or "app_uninstalled".
+  std::string type;  // Such as "user_change" or "message".
   std::string user;  // The subject of a user_change.
   std::string body;  // The JSON envelope, for SlackWorkspace::sign_body().
 };
@@ -22,7 +22,7 @@ class EventQueue {
  public:
   explicit EventQueue(const SlackSetup& setup) : setup_(setup) {}
 
-  // Adds an event_ts that is greater than all earlier ones, and the envelope.
+  // Adds the envelope and, unless the event has one, an event_ts greater than all earlier ones.
   void push(crdt::WallTime now, nlohmann::json event);
 
   // Removes and returns all events, oldest first.

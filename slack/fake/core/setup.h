@@ -20,6 +20,15 @@ struct SlackSetup {
   std::string client_secret = "client-secret";
   std::chrono::seconds token_lifetime{0};  // Zero disables token rotation. Slack uses 12 hours.
   bool rate_limits = true;
+  // Another workspace of `enterprise`. While it is set, commands, interactions and events come from
+  // there. The authorization of an event still names `team`.
+  std::string other_team{};
+  bool own_pin_events = false;  // The app's pins.add and pins.remove queue events, as in Slack.
+  bool record_payloads = true;  // For SlackWebApi::accepted().
+
+  [[nodiscard]] const std::string& sender_team() const {
+    return other_team.empty() ? team : other_team;
+  }
 };
 
 }  // namespace slack::fake

@@ -43,6 +43,11 @@ const SlackUser& Users::at(std::string_view id) const {
   return *find(id);
 }
 
+std::string Users::handle(std::string_view id) const {
+  const SlackUser* user = find(id);
+  return user == nullptr || user->handle.empty() ? to_lower(id) : user->handle;
+}
+
 SlackUser& Users::edit(std::string_view id) { return users_[at(id).id]; }
 
 // The hash of a default avatar starts with "g" and is the same each time.
@@ -129,7 +134,7 @@ json Users::set_profile(crdt::WallTime now, SlackUser& user, const json& argumen
   } else if (renamed) {
     changed(now, user);
   }
-  return {{"ok", true}, {"username", to_lower(user.id)}, {"profile", profile_json(user)}};
+  return {{"ok", true}, {"username", handle(user.id)}, {"profile", profile_json(user)}};
 }
 
 // Only an uploaded photo has the two largest sizes. All sizes serve the same file.
@@ -157,11 +162,13 @@ json Users::profile_json(const SlackUser& user) const {
 json Users::user_json(const SlackUser& user) const {
   json out{{"id", user.id},
            {"team_id", setup_.team},
-           {"name", to_lower(user.id)},
+           {"name", handle(user.id)},
            {"deleted", false},
            {"is_admin", user.admin},
            {"is_owner", false},
            {"is_bot", false},
+           {"is_restricted", user.guest},
+           {"is_ultra_restricted", false},
            {"updated", unix_seconds(user.updated)},
            {"profile", profile_json(user)}};
   if (setup_.enterprise.empty()) return out;

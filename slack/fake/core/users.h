@@ -23,6 +23,8 @@ struct SlackUser {
   crdt::WallTime status_expires{};  // The epoch means never.
   std::string avatar_hash{};        // Set by Users. Every upload gets a new one.
   crdt::WallTime updated{};         // Set by Users.
+  bool guest = false;
+  std::string handle{};  // The user name. Empty selects the id in lower case.
 };
 
 class Users {
@@ -34,6 +36,7 @@ class Users {
   void add(SlackUser user);
   [[nodiscard]] const SlackUser* find(std::string_view id) const;
   [[nodiscard]] const SlackUser& at(std::string_view id) const;  // REQUIRES a known user.
+  [[nodiscard]] std::string handle(std::string_view id) const;   // Accepts an unknown user.
   [[nodiscard]] const std::map<std::string, SlackUser, std::less<>>& all() const { return users_; }
 
   // Changes by hand. An empty value clears the field. Each REQUIRES a known user.

@@ -1,6 +1,7 @@
 #include "slack/fake/core/wire.h"
 
 #include <algorithm>
+#include <charconv>
 #include <cstdio>
 #include <nlohmann/json.hpp>
 
@@ -32,6 +33,25 @@ json object_argument(const json& arguments, std::string_view name) {
   json value = json_at(arguments, name);
   if (value.is_string()) value = parse_json(string_at(arguments, name)).value_or(json());
   return value.is_object() ? value : json();
+}
+
+bool flag_argument(const json& arguments, std::string_view name) {
+  const std::string text = string_at(arguments, name);
+  return text == "true" || text == "1" || true_at(arguments, name);
+}
+
+std::optional<std::int64_t> number_argument(const json& arguments, std::string_view name) {
+  const std::string text = string_at(arguments, name);
+  std::int64_t number = 0;
+  const auto parsed = std::from_chars(text.data(), text.data() + text.size(), number);
+  return parsed.ec == std::errc() ? number : number_at(arguments, name);
+}
+
+std::size_t page_size(const json& arguments) {
+  constexpr std::int64_t kDefault = 100;
+  constexpr std::int64_t kMax = 999;
+  const std::int64_t limit = number_argument(arguments, "limit").value_or(kDefault);
+  return static_cast<std::size_t>(std::clamp<std::int64_t>(limit, 1, kMax));
 }
 
 const json& json_at(const json& object, std::string_view name) {

@@ -1,8 +1,10 @@
 // Formats that several parts of the fake Slack share.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,6 +12,12 @@
 #include "crdt/base/instant.h"
 
 namespace slack::fake {
+
+struct WebReply {
+  int status = 200;
+  std::chrono::seconds retry_after{0};
+  std::string body;
+};
 
 // The body of a failed Web API call. `detail` goes into response_metadata.messages.
 [[nodiscard]] nlohmann::json refusal(std::string_view error, const std::string& detail = {});
@@ -21,6 +29,13 @@ namespace slack::fake {
 // An argument that is an object, or an object encoded as a string. Null otherwise.
 [[nodiscard]] nlohmann::json object_argument(const nlohmann::json& arguments,
                                              std::string_view name);
+
+// Arguments that are strings in a form, and may also be booleans or numbers in JSON.
+[[nodiscard]] bool flag_argument(const nlohmann::json& arguments, std::string_view name);
+[[nodiscard]] std::optional<std::int64_t> number_argument(const nlohmann::json& arguments,
+                                                          std::string_view name);
+// The `limit` argument, with Slack's default and maximum.
+[[nodiscard]] std::size_t page_size(const nlohmann::json& arguments);
 
 // The member, or null if there is none.
 [[nodiscard]] const nlohmann::json& json_at(const nlohmann::json& object, std::string_view name);

@@ -105,7 +105,7 @@ TEST_F(SlackWebApiTest, RefusesWhatSlackWouldNotShow) {
 }
 
 TEST_F(SlackWebApiTest, TurnsTheHistoryPageByPageNewestFirst) {
-  for (int i = 1; i <= 5; ++i) api.say(kApiNow, "C1", "U1", std::to_string(i));
+  for (int i = 1; i <= 5; ++i) api.people().say(kApiNow, "C1", "U1", std::to_string(i));
   call("chat.postEphemeral", {{"channel", "C1"}, {"user", "U1"}, {"text", "only you"}});
   json arguments{{"channel", "C1"}, {"limit", 2}};
   std::string seen;

@@ -34,7 +34,8 @@ ReplicaCluster::Options World::options(const std::function<void(slack::AppSettin
   options.slack = [this](std::size_t, const node::ApiCall& call) -> node::ApiAnswer {
     calls.push_back(call);
     if (call.method == rate_limited) return {call.call, 429, 5s};
-    const auto reply = slack.perform(now(), call.method, call.body, call.token, call.image);
+    const auto reply =
+        slack.perform(now(), call.method, call.body, call.token, call.image, call.url);
     EXPECT_NE(reply.status, 429) << call.method;
     if (call.method == loses_response) {
       loses_response.clear();
@@ -70,7 +71,13 @@ node::HttpReply World::send(const std::string& body, std::size_t peer, bool retr
   node::HttpRequest request = cluster.request(cluster.sign(body));
   if (body.starts_with('{')) request.content_type = "application/json";
   request.retry = retry;
-  return cluster.ask(peer, request);
+  node::HttpReply reply = cluster.ask(peer, request);
+  const bool is_command = !body.starts_with('{') && !body.starts_with("payload=");
+  if (is_command && reply.status == 200 && !reply.body.empty()) {
+    const auto accepted = slack.responses().accept_reply(reply.body);
+    EXPECT_TRUE(accepted) << accepted.error().message;
+  }
+  return reply;
 }
 
 node::HttpReply World::browse(const std::string& target, const std::string& cookie,
