@@ -58,6 +58,28 @@ TEST(DemoScript, AStatusChangesThePersonaAndTheModalAddsAPair) {
   EXPECT_THAT(demo.process.output(), HasSubstr("lee has no pairs; try @lee 1> /persona add"));
 }
 
+TEST(DemoScript, PressesButtonsOfRepliesAndOfTheBoard) {
+  Demo demo;
+  EXPECT_EQ(demo.run("1> /persona\n2> press Add a pair\nexpect emoji=\n"
+                     "1> /ir add disk full\nchannel\nexpect Muster, pinned\nexpect-not Added\n"
+                     "@bob 2> press Take\nexpect @bob\n"
+                     "@bob 2> press Take\nexpect only to @bob\n"
+                     "3> press No such label\n"),
+            1);
+  EXPECT_THAT(demo.process.output(), HasSubstr("failed: no message shows the button No such"));
+}
+
+TEST(DemoScript, UsersPostAndPinInSeveralChannels) {
+  Demo demo;
+  EXPECT_EQ(demo.run("1> say db-3 is full\n2> say looking\n@bob 3> pin db-3\n"
+                     "channel\nexpect ann, pinned\nexpect looking\n"
+                     "channel #other\n1> say @muster help\nchannel\nexpect @Muster help\n"
+                     "expect-not looking\nchannels\nexpect #incident\nexpect #other\n"
+                     "dm lee\nexpect lee has no direct messages\n"),
+            0)
+      << demo.process.output();
+}
+
 TEST(DemoScript, EveryLineSeesWhatTheLineBeforeDidOnAnotherPeer) {
   std::string script;
   for (int i = 1; i <= 12; ++i) {

@@ -110,6 +110,11 @@ crdt::Result<DemoLine> parse_slack(std::string_view to, std::string_view rest, i
   const std::string_view verb = take_word(rest);
   if (verb == "status") return parse_status_emoji(line, rest);
   if (verb == "submit") return parse_submission(line, rest);
+  if (verb == "pin") return DemoLine(PinLine{line, std::string(rest)});
+  if (verb == "press" && rest.empty()) return crdt::Error("name a button, as in 1> press Undo");
+  if (verb == "press") return DemoLine(PressLine{line, std::string(rest)});
+  if (verb == "say" && rest.empty()) return crdt::Error("add a text, as in 1> say @muster list");
+  if (verb == "say") return DemoLine(SayLine{line, std::string(rest)});
   if (!verb.starts_with('/') || verb.size() < 2) {
     return crdt::Error("a Slack command starts with a slash, as in " + std::to_string(*peer) +
                        "> /ir list");
@@ -166,9 +171,11 @@ crdt::Result<DemoLine> parse_channel(std::string_view name) {
 crdt::Result<DemoLine> parse_setting(std::string_view verb, std::string_view rest) {
   if (verb == "sleep") return parse_sleep(rest);
   if (verb == "profile" && rest.empty()) return DemoLine(ProfileLine{});
-  if (verb == "as" || verb == "profile") {
+  if (verb == "dm" && rest.empty()) return DemoLine(DirectLine{});
+  if (verb == "as" || verb == "profile" || verb == "dm") {
     const auto user = parse_user(rest);
     if (!user) return user.error();
+    if (verb == "dm") return DemoLine(DirectLine{*user});
     return verb == "as" ? DemoLine(AsLine{*user}) : DemoLine(ProfileLine{*user});
   }
   if (verb == "channel") {
@@ -189,7 +196,7 @@ crdt::Result<DemoLine> parse_demo_line(std::string_view line, int peers) {
   std::string_view rest = line;
   const std::string_view verb = take_word(rest);
   if (verb == "expect" || verb == "expect-not" || verb == "sleep" || verb == "as" ||
-      verb == "channel" || verb == "profile") {
+      verb == "channel" || verb == "profile" || verb == "dm") {
     return parse_setting(verb, rest);
   }
   const std::size_t arrow = line.find('>');
@@ -203,11 +210,13 @@ crdt::Result<DemoLine> parse_demo_line(std::string_view line, int peers) {
   }
   if (words.empty()) {
     if (verb == "status") return DemoLine(StatusLine{});
+    if (verb == "channels") return DemoLine(ChannelsLine{});
     if (verb == "wait") return DemoLine(WaitLine{});
     if (verb == "help") return DemoLine(HelpLine{});
     if (verb == "quit" || verb == "exit") return DemoLine(QuitLine{});
   }
-  if (verb.starts_with('/') || verb == "connect" || verb == "submit" ||
+  if (verb.starts_with('/') || verb == "connect" || verb == "submit" || verb == "press" ||
+      verb == "say" || verb == "pin" ||
       (verb == "status" && (rest.starts_with(':') || rest == "clear"))) {
     return crdt::Error("say which peer gets it, as in 1> " + std::string(line));
   }
@@ -219,8 +228,14 @@ std::string_view demo_help() {
   @bob 2> /ir take 1     the same, typed by bob (there are ann, bob, dana and lee)
   again 3                send the last request once more, unchanged, to peer 3: a retry
   as bob                 bob types from now on
-  channel                what people see in the channel: the board of its tasks
-  channel #db-outage     in this channel from now on
+  2> press Undo          press a button by its label or value: in the last reply, or else in the
+                         newest message that has it, in the channel or in your direct messages
+  2> say disk is full    post a message; peer 2 gets the event. Write @muster to mention the app
+  2> pin [TEXT]          pin the newest message from a person, or the newest that contains TEXT
+  channel                show the channel: its board and all other messages
+  channel #db-outage     switch to this channel; #announcements can be named in commands
+  channels               list the channels with messages, including those that Muster created
+  dm [bob]               show direct messages from Muster, with the text of shared files
 
   1> status :palm_tree:  set your status emoji; peer 1 gets the event and your persona changes
   1> status clear        clear it; your own name and photo return
@@ -239,7 +254,7 @@ std::string_view demo_help() {
   wait                   until the peers that can reach each other are equal, 5 s at most
   sleep 2                two seconds
   expect TEXT            fails unless the last answer holds TEXT; expect-not TEXT the reverse.
-                         It waits up to a minute for a channel, profile or modal to change
+                         It waits up to a minute for a channel, DM, profile or modal to change
   # anything             a remark; behind a command it takes two spaces before the #
   help, quit             ctrl-C quits as well; no peer is left behind
 

@@ -43,6 +43,29 @@ struct SubmitLine : AddressedLine {
   std::map<std::string, std::string> fields;
 };
 
+// "1> press Undo"
+struct PressLine : AddressedLine {
+  std::string label;
+};
+
+// "1> say the disk is full", "1> say @muster list": posts a message in the channel.
+struct SayLine : AddressedLine {
+  std::string text;
+};
+
+// "1> pin", "1> pin disk": pins the newest message of a user that contains the text.
+struct PinLine : AddressedLine {
+  std::string text;
+};
+
+// "dm", "dm bob": shows a user's direct messages from the app.
+struct DirectLine {
+  std::optional<std::string> user;
+};
+
+// "channels": lists the channels that have messages.
+struct ChannelsLine {};
+
 // "profile", "profile bob"
 struct ProfileLine {
   std::optional<std::string> user;
@@ -94,10 +117,10 @@ struct ExpectLine {
   bool wanted = true;
 };
 
-using DemoLine =
-    std::variant<NothingLine, SlackLine, AgainLine, CutLine, HealLine, PeerLine, StatusLine,
-                 WaitLine, HelpLine, QuitLine, SleepLine, AsLine, ChannelLine, LookLine, ExpectLine,
-                 EmojiLine, ConnectLine, SubmitLine, ProfileLine>;
+using DemoLine = std::variant<NothingLine, SlackLine, AgainLine, CutLine, HealLine, PeerLine,
+                              StatusLine, WaitLine, HelpLine, QuitLine, SleepLine, AsLine,
+                              ChannelLine, LookLine, ExpectLine, EmojiLine, ConnectLine, SubmitLine,
+                              ProfileLine, PressLine, SayLine, PinLine, DirectLine, ChannelsLine>;
 
 // `peers` is how many there are.
 [[nodiscard]] crdt::Result<DemoLine> parse_demo_line(std::string_view line, int peers);

@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "crdt/base/request_id.h"
+#include "slack/fake/core/setup.h"
 
 namespace node::cli {
 namespace {
@@ -49,6 +50,13 @@ std::string escape_typed(std::string_view text) {
     if (is_demo_user(name)) {
       out.append("<@").append(user_id_of(name)).append("|").append(name).append(">");
       at += name.size();
+    } else if (upper(name) == "MUSTER") {
+      out.append("<@").append(slack::fake::kBotUserId).append(">");
+      at += name.size();
+    } else if (c == '#' && at_word && leading_name(text.substr(at + 1)) == kDemoAnnouncements) {
+      out.append("<#").append(channel_id_of(kDemoAnnouncements)).append("|");
+      out.append(kDemoAnnouncements).append(">");
+      at += std::string_view(kDemoAnnouncements).size();
     } else if (c == '&') {
       out += "&amp;";
     } else if (c == '<') {

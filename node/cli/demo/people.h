@@ -9,6 +9,7 @@
 namespace node::cli {
 
 inline constexpr const char* kDemoTeam = "T0MUSTER";  // The default of `muster slack`.
+inline constexpr const char* kDemoAnnouncements = "announcements";  // A channel that always exists.
 inline constexpr std::array<std::string_view, 4> kDemoUsers = {"ann", "bob", "dana", "lee"};
 
 [[nodiscard]] bool is_demo_user(std::string_view name);
@@ -23,7 +24,7 @@ inline constexpr std::array<std::string_view, 4> kDemoUsers = {"ann", "bob", "da
 [[nodiscard]] std::string channel_id_of(std::string_view name);
 
 // What Slack makes of typed text where a command has should_escape: & < > become entities and the
-// @name of somebody it knows becomes <@U0ANN|ann>.
+// @name of somebody it knows becomes <@U0ANN|ann>. @muster and #announcements become links too.
 [[nodiscard]] std::string escape_typed(std::string_view text);
 
 }  // namespace node::cli

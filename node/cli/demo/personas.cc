@@ -23,8 +23,10 @@ DemoPersonas::DemoPersonas(DemoCluster& cluster, DemoSlack& slack, DemoCluster::
       workspace.users().add({.id = user_id_of(name),
                              .name = std::string(name),
                              .photo = ann ? photos_.at("ann.jpg") : "",
-                             .admin = ann});
+                             .admin = ann,
+                             .handle = std::string(name)});
     }
+    workspace.directory().at(channel_id_of(kDemoAnnouncements)).name = kDemoAnnouncements;
   });
 }
 

@@ -12,7 +12,7 @@ namespace node::cli {
 
 class DemoPersonas {
  public:
-  // Adds the users to the fake Slack.
+  // Adds the users and the announcements channel to the fake Slack.
   DemoPersonas(DemoCluster& cluster, DemoSlack& slack, DemoCluster::Pause pause);
 
   // Sends Slack's events to the peers' current ports.

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <nlohmann/json.hpp>
 
 #include "node/cli/common/blocks_text.h"
 #include "node/cli/demo/people.h"
@@ -25,18 +24,6 @@ std::string framed(std::string_view text, const TextStyle& style) {
   }
 }
 
-// Its head says who wrote it, and who sees it.
-std::string draw(const slack::fake::ChannelMessage& message, const TextStyle& style) {
-  nlohmann::json body{{"text", message.text}};
-  if (!message.blocks.empty()) body["blocks"] = nlohmann::json::parse(message.blocks);
-  const auto name = style.names.find(message.user);
-  std::string head = name == style.names.end() ? "Muster" : name->second;
-  if (message.pinned) head += ", pinned";
-  if (!message.seen_by.empty())
-    head += ", only to " + mrkdwn_to_text("<@" + message.seen_by + ">", style);
-  return paint(style, "1", head) + "\n" + draw_message(body, style);
-}
-
 }  // namespace
 
 DemoSession::DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& personas,
@@ -47,7 +34,9 @@ DemoSession::DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& p
       out_(out),
       style_{colours, demo_names()},
       plain_{false, demo_names()},
-      pause_(std::move(pause)) {}
+      pause_(std::move(pause)) {
+  style_.names[slack::fake::kBotUserId] = plain_.names[slack::fake::kBotUserId] = "Muster";
+}
 
 crdt::Result<void> DemoSession::perform(const DemoLine& line) {
   const bool keeps =
@@ -70,37 +59,21 @@ void DemoSession::say(std::string_view text) {
   out_ << "   " << paint(style_, "2", text) << "\n" << std::flush;
 }
 
-crdt::Result<void> DemoSession::perform_one(const SlackLine& line) {
-  const std::string user = line.user.value_or(user_);
-  SlashCommand command;
-  command.user_id = user_id_of(user);
-  command.user_name = user;
-  command.channel_id = channel_id_of(channel_);
-  command.channel_name = channel_;
-  command.command = line.command;
-  command.text = escape_typed(line.text);
-  slack_.with([&](DemoSlack::Workspace& workspace) {
-    workspace.views().close(command.user_id);
-    command.trigger_id = workspace.views().trigger(read_clock().wall, command.user_id);
-  });
-  last_call_ = signed_call(command, cluster_.signing_secret());
-  if (auto sent = send(line.peer, *last_call_); !sent || !last_answer_.empty()) return sent;
-  return await_modal(line.peer, command.user_id);
-}
-
 crdt::Result<void> DemoSession::perform_one(const AgainLine& line) {
   if (!last_call_) return crdt::Error("nothing was sent yet");
-  return send(line.peer, *last_call_);
+  if (const auto sent = send(line.peer, *last_call_); !sent) return sent.error();
+  return {};
 }
 
-crdt::Result<void> DemoSession::send(int peer, const HttpCall& call) {
+crdt::Result<std::string> DemoSession::send(int peer, const HttpCall& call) {
   last_answer_.clear();
   const auto answer = cluster_.send(peer, call);
   if (!answer) return crdt::Error(answer.error().message + " (Slack would show a failure)");
-  if (answer->status == 200 && answer->body.empty()) return {};
-  last_answer_ = draw_body(answer->body, plain_);
-  print(draw_body(answer->body, style_));
-  if (answer->status == 200) return {};
+  if (answer->status != 200 || !answer->body.empty()) {
+    last_answer_ = draw_body(answer->body, plain_);
+    print(draw_body(answer->body, style_));
+  }
+  if (answer->status == 200) return {boost::system::in_place_value, answer->body};
   return crdt::Error(name_of(peer) + " answered " + std::to_string(answer->status) +
                      " (Slack would show a failure)");
 }
@@ -219,27 +192,6 @@ crdt::Result<void> DemoSession::perform_one(const SleepLine& line) {
 crdt::Result<void> DemoSession::perform_one(const AsLine& line) {
   user_ = line.user;
   say(user_ + " (" + user_id_of(user_) + ") types now");
-  return {};
-}
-
-crdt::Result<void> DemoSession::perform_one(const ChannelLine& line) {
-  channel_ = line.name;
-  say("in #" + channel_ + " (" + channel_id_of(channel_) + ") now");
-  return {};
-}
-
-std::string DemoSession::draw_channel(const TextStyle& style) const {
-  std::string out;
-  for (const auto& message : slack_.messages(channel_id_of(channel_))) {
-    out.append(out.empty() ? "" : "\n\n").append(draw(message, style));
-  }
-  if (!out.empty()) return out;
-  return "nothing is to be seen in #" + channel_ +
-         ": a board appears a few seconds after the first task";
-}
-
-crdt::Result<void> DemoSession::perform_one(const LookLine&) {
-  watch([this](const TextStyle& style) { return draw_channel(style); });
   return {};
 }
 

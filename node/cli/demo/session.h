@@ -7,13 +7,13 @@
 #include <functional>
 #include <optional>
 #include <ostream>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "crdt/base/result.h"
 #include "node/cli/common/mrkdwn_text.h"
-#include "node/cli/common/slack_request.h"
 #include "node/cli/demo/line.h"
 #include "node/cli/demo/personas.h"
 #include "node/cli/demo/slack.h"
@@ -38,6 +38,7 @@ class DemoSession {
 
  private:
   using View = std::function<std::string(const TextStyle&)>;
+  using Messages = std::vector<slack::fake::ChannelMessage>;
 
   [[nodiscard]] crdt::Result<void> perform_one(const NothingLine&) { return {}; }
   [[nodiscard]] crdt::Result<void> perform_one(const SlackLine& line);
@@ -58,14 +59,31 @@ class DemoSession {
   [[nodiscard]] crdt::Result<void> perform_one(const ProfileLine& line);
   [[nodiscard]] crdt::Result<void> perform_one(const ConnectLine& line);
   [[nodiscard]] crdt::Result<void> perform_one(const SubmitLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const PressLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const SayLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const PinLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const DirectLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const ChannelsLine&);
 
-  [[nodiscard]] crdt::Result<void> send(int peer, const HttpCall& call);
-  [[nodiscard]] std::string draw_channel(const TextStyle& style) const;
+  // Prints the body of the peer's response, and returns it.
+  [[nodiscard]] crdt::Result<std::string> send(int peer, const HttpCall& call);
+  // Runs `action` and sends the events that it causes to `peer`. Returns their number.
+  [[nodiscard]] crdt::Result<std::size_t> send_events_of(
+      int peer, const std::function<void(DemoSlack::Workspace&)>& action);
+  // Adds the user to the current channel and closes any open modal. Returns the channel's id.
+  [[nodiscard]] std::string enter_channel(const std::string& user);
+  // What the user sees in the current channel and in the DM with the app.
+  [[nodiscard]] Messages visible_messages(const std::string& user) const;
+  // The app's visible messages that differ from `before`.
+  [[nodiscard]] Messages changed_messages(const std::string& user, const Messages& before) const;
+  // Waits up to three seconds for a modal, a reply or another changed message, and prints it.
+  [[nodiscard]] crdt::Result<void> await_result(int peer, const std::string& user,
+                                                const Messages& before);
   [[nodiscard]] std::string draw_status(const TextStyle& style);
   // `equal`: all peers that are up hold the same.
   [[nodiscard]] std::string draw_peer(int peer, const TextStyle& style,
                                       const crdt::Result<PeerStatus>& status, bool equal);
-  [[nodiscard]] crdt::Result<void> await_modal(int peer, const std::string& user);
+  [[nodiscard]] crdt::Result<void> show_modal(int peer, const std::string& user);
   [[nodiscard]] std::string draw_modal(const std::string& user, const TextStyle& style) const;
   // Prints a part of Slack that can still change. A following `expect` polls it.
   void watch(View view);
@@ -82,6 +100,8 @@ class DemoSession {
   std::string user_ = "ann";
   std::string channel_ = "incident";
   std::optional<HttpCall> last_call_;
+  std::set<std::string> printed_replies_;  // By ts. `channel` leaves these out.
+  std::string last_reply_ts_;
   std::string last_answer_;  // As text without colours: what `expect` looks at.
   View watched_;             // Empty unless the last answer came from watch().
   bool quit_ = false;

@@ -5,7 +5,6 @@
 #include "node/cli/demo/people.h"
 #include "node/cli/demo/session.h"
 #include "node/cli/harness/event_sender.h"
-#include "node/os/clock.h"
 
 namespace node::cli {
 namespace {
@@ -15,6 +14,7 @@ std::string draw_modal_input(const nlohmann::json& block) {
   const nlohmann::json& element = block.at("element");
   std::string line = block.value("block_id", "") + "=" + element.value("initial_value", "") + "  " +
                      block.at("label").value("text", "");
+  if (element.at("type") == "users_select") line += " [a user id, such as U0BOB]";
   if (element.at("type") == "file_input") line += " [beach.jpg] [siren.jpg]";
   for (const auto& option : element.value("options", nlohmann::json::array())) {
     line.append(" [").append(option.value("value", "")).append("]");
@@ -60,12 +60,7 @@ crdt::Result<void> DemoSession::perform_one(const SubmitLine& line) {
   return {};
 }
 
-// A peer opens a modal with a Web API call, which can arrive after its response to the command.
-crdt::Result<void> DemoSession::await_modal(int peer, const std::string& user) {
-  const auto deadline = read_clock().steady + slack::fake::Views::kTriggerLifetime;
-  while (slack_.modal(user).is_null() && read_clock().steady < deadline) {
-    if (!pause_(std::chrono::milliseconds(5))) return crdt::Error("interrupted");
-  }
+crdt::Result<void> DemoSession::show_modal(int peer, const std::string& user) {
   watch([this, user](const TextStyle& style) { return draw_modal(user, style); });
   say("fill it in with " + std::to_string(peer) + "> submit FIELD=VALUE ...");
   return {};

@@ -162,7 +162,9 @@ TEST_F(FakeClient, LogsOnlyAcceptedPayloads) {
   EXPECT_TRUE(api.responses().accept_reply(reply.dump()));
   EXPECT_FALSE(api.responses().accept_reply("{}"));
   std::string log;
-  for (const auto& one : api.accepted()) log.append(one.type).append("/" + one.source + " ");
+  for (const auto& one : api.accepted()) {
+    log.append(one.type).append("/").append(one.source).append(" ");
+  }
   EXPECT_EQ(log,
             "message/chat.postMessage home/views.publish message/response_url "
             "message/command_response ");

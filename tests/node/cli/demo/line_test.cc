@@ -91,6 +91,18 @@ TEST(DemoLine, SettingsAndChecks) {
   parsed<QuitLine>("quit");
 }
 
+TEST(DemoLine, MessagesAndButtons) {
+  EXPECT_EQ(parsed<PressLine>("@bob 2> press Use mine").label, "Use mine");
+  EXPECT_EQ(parsed<SayLine>("2> say a > b").text, "a > b");
+  EXPECT_EQ(parsed<PinLine>("2> pin").text, "");
+  EXPECT_EQ(parsed<DirectLine>("dm bob").user, "bob");
+  parsed<ChannelsLine>("channels");
+  EXPECT_THAT(refusal("press Undo"), HasSubstr("1> press Undo"));
+  EXPECT_THAT(refusal("1> say"), HasSubstr("1> say @muster list"));
+  EXPECT_EQ(escape_typed("@muster #3 #announcements"),
+            "<@UMUSTER> #3 <#" + channel_id_of("announcements") + "|announcements>");
+}
+
 TEST(DemoLine, WhatItDoesNotTakeTeachesTheRightForm) {
   EXPECT_THAT(refusal("/ir list"), HasSubstr("1> /ir list"));
   EXPECT_THAT(refusal("list"), HasSubstr("help"));
