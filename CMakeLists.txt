@@ -124,7 +124,8 @@ list(REMOVE_ITEM node_sources ${replica_sources} ${lmdb_sources} ${codec_sources
                               ${CMAKE_CURRENT_SOURCE_DIR}/node/main.cc)
 muster_library(node "${node_sources}" lmdb_store CLI11::CLI11 CURL::libcurl OpenSSL::SSL
                PkgConfig::EDIT picture_codec)
-set_source_files_properties(node/net/asio_impl.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(node/net/asio_impl.cc node/socket/web_socket.cc
+                            PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Asio and Beast are compiled once, in one file of node; every user must see the same definitions.
 target_compile_definitions(node PUBLIC BOOST_ASIO_SEPARATE_COMPILATION
                                        BOOST_BEAST_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED)

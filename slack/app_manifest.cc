@@ -6,6 +6,18 @@
 #include "slack/features.h"
 
 namespace slack {
+namespace {
+
+// With Socket Mode, Slack sends no HTTP requests. Only a browser's OAuth redirect needs a URL.
+void enable_socket_mode(nlohmann::json& app, bool has_public_url) {
+  for (nlohmann::json& command : app["features"]["slash_commands"]) command.erase("url");
+  app["settings"]["event_subscriptions"].erase("request_url");
+  app["settings"]["interactivity"].erase("request_url");
+  app["settings"]["socket_mode_enabled"] = true;
+  if (!has_public_url) app["oauth_config"].erase("redirect_urls");
+}
+
+}  // namespace
 
 nlohmann::json app_manifest(const AppManifestOptions& options) {
   using nlohmann::json;
@@ -52,6 +64,7 @@ nlohmann::json app_manifest(const AppManifestOptions& options) {
       {"org_deploy_enabled", options.organization},
       {"socket_mode_enabled", false},
       {"token_rotation_enabled", options.token_rotation}};
+  if (options.socket_mode) enable_socket_mode(app, !options.public_url.empty());
   return app;
 }
 

@@ -7,11 +7,12 @@
 namespace slack {
 
 struct AppManifestOptions {
-  std::string public_url;  // Without a trailing slash.
+  std::string public_url;  // Without a trailing slash. With Socket Mode, only OAuth needs it.
   std::string name = "Muster";
   std::string incident_command = "/ir";
   bool token_rotation = false;
   bool organization = false;  // Allows installation across an Enterprise Grid organization.
+  bool socket_mode = false;
 };
 
 [[nodiscard]] nlohmann::json app_manifest(const AppManifestOptions& options);

@@ -47,7 +47,9 @@ void read_roster_settings(ConfigFiles& files, Config& config) {
   gossip.roster = std::move(membership->entries);
   // A joining peer receives these, one per line.
   gossip.member_secrets = config.replica.signing_secret;
-  if (!config.slack_api.token.empty()) gossip.member_secrets += '\n' + config.slack_api.token;
+  const SlackApiConfig& api = config.slack_api;
+  if (!api.token.empty() || !api.app_token.empty()) gossip.member_secrets += '\n' + api.token;
+  if (!api.app_token.empty()) gossip.member_secrets += '\n' + api.app_token;
 }
 
 void read_cluster_secret(const SecretSource& source, ConfigFiles& files, gossip::Config& gossip) {

@@ -7,6 +7,9 @@ namespace {
 
 constexpr const char* kWhereSecretIs =
     "; Slack shows the secret under \"Basic Information\" of your app";
+constexpr const char* kWhereAppTokenIs =
+    "; create one with the scope connections:write under \"Basic Information\" > \"App-Level "
+    "Tokens\" of your app";
 
 // Pasting a token in place of a secret is a common mistake.
 void refuse_slack_token(std::string_view secret, const SecretSource& source, ConfigFiles& files) {
@@ -15,11 +18,26 @@ void refuse_slack_token(std::string_view secret, const SecretSource& source, Con
   }
 }
 
-void load_signing_secret(ConfigReader& section, ConfigFiles& files, std::string& secret) {
+// Returns whether Socket Mode is configured.
+bool load_app_token(ConfigReader& section, ConfigFiles& files, std::string& token) {
+  const SecretSource source = files.source(section, "app_token");
+  if (!source.is_set()) return false;
+  files.defer([source, &files, &token] {
+    token = files.require(source, kWhereAppTokenIs);
+    if (const auto valid = check_app_token(token); !valid) {
+      files.fail(source.key, valid.error().message + kWhereAppTokenIs);
+    }
+  });
+  return true;
+}
+
+void load_signing_secret(ConfigReader& section, ConfigFiles& files, bool socket_mode,
+                         std::string& secret) {
   const SecretSource source = files.source(section, "signing_secret");
   if (!source.is_set()) {
-    files.fail(source.key,
-               std::string("expected this or signing_secret_env, and not both") + kWhereSecretIs);
+    if (socket_mode) return;
+    files.fail(source.key, std::string("expected this or signing_secret_env, and not both") +
+                               kWhereSecretIs + ". Socket Mode needs app_token_file instead");
   }
   files.defer([source, &files, &secret] {
     secret = files.require(source, kWhereSecretIs);
@@ -90,7 +108,8 @@ void load_workspaces(ConfigReader& section, slack::AppSettings& app) {
 
 void load_slack_section(ConfigReader section, ConfigFiles& files, Config& config) {
   config.slack_listen = section.address("listen");
-  load_signing_secret(section, files, config.replica.signing_secret);
+  const bool socket_mode = load_app_token(section, files, config.slack_api.app_token);
+  load_signing_secret(section, files, socket_mode, config.replica.signing_secret);
   const SecretSource token = files.source(section, "bot_token");
   files.defer([token, &files, &config] { read_bot_token(token, files, config); });
 

@@ -7,6 +7,7 @@
 #include "crdt/base/check.h"
 #include "crdt/base/planted.h"
 #include "slack/inbound/http.h"
+#include "slack/inbound/socket_mode.h"
 #include "slack/text/media_type.h"
 
 namespace node {
@@ -28,7 +29,9 @@ bool is_about_an_exchange(const Event& event) {
 // Commands and interactions are forms. Only the Events API sends JSON.
 bool is_events_api_request(const Event& event) {
   const auto* request = std::get_if<HttpRequest>(&event);
-  return request != nullptr && request->listener == Listener::kPublic &&
+  if (request == nullptr) return false;
+  if (request->listener == Listener::kSocket) return request->target == slack::kEventEnvelope;
+  return request->listener == Listener::kPublic &&
          slack::is_media_type(request->content_type, kJson) &&
          slack::is_slack_path(request->target);
 }

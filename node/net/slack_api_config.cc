@@ -51,7 +51,15 @@ crdt::Result<void> check_token(std::string_view token) {
   // One that expires begins with the second.
   const bool bot = token.starts_with("xoxb-") || token.starts_with("xoxe.xoxb-");
   if (bot && fits_a_line(token)) return {};
-  return crdt::Error("expected a bot token of Slack's on one line, as in xoxb-...");
+  return crdt::Error(
+      std::string("expected a bot token of Slack's on one line, as in xoxb-...") +
+      (token.starts_with("xapp-") ? "; an app-level token belongs in slack.app_token_file" : ""));
+}
+
+crdt::Result<void> check_app_token(std::string_view token) {
+  if (token.starts_with("xapp-") && fits_a_line(token)) return {};
+  return crdt::Error(std::string("expected an app-level token on one line, as in xapp-...") +
+                     (token.starts_with("xox") ? ", but found a bot or user token" : ""));
 }
 
 }  // namespace node

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "crdt/base/deadline.h"
+#include "node/core/socket_request.h"
 #include "node/replica/admin_endpoint.h"
 #include "node/replica/health.h"
 #include "node/replica/retention.h"
@@ -44,6 +45,10 @@ class Replica::Impl {
 
  private:
   void on(const Now& now, const HttpRequest& request) {
+    if (is_socket_probe(request)) {
+      return slack_.serve_probe(now, request, health_.why_not_ready(now));
+    }
+    if (request.listener == Listener::kSocket) return slack_.serve_envelope(now, request);
     ++core_.counters.http_requests;
     if (request.listener == Listener::kPublic && slack::is_slack_path(request.target)) {
       return slack_.serve(now, request);

@@ -2,9 +2,15 @@
 
 #include <utility>
 
+#include "slack/inbound/socket_mode.h"
+
 namespace node {
 
 void SlackEndpoint::serve(const crdt::Now& now, const HttpRequest& http) {
+  if (core_.config.signing_secret.empty()) {  // Anyone can sign with an empty secret.
+    ++core_.counters.slack_rejected;
+    return core_.reply(http, 401, "Refused: this peer uses only Socket Mode.\n", "text/plain");
+  }
   const slack::HttpRequest request{http.method,
                                    http.target,
                                    http.content_type,
@@ -29,6 +35,33 @@ void SlackEndpoint::serve(const crdt::Now& now, const HttpRequest& http) {
   }
   if (auto* event = std::get_if<slack::EventCallback>(&parsed)) event->retry = http.retry;
   router_.serve(now, {std::move(parsed), http.exchange, http.uuid, http.balanced});
+}
+
+void SlackEndpoint::serve_envelope(const crdt::Now& now, const HttpRequest& http) {
+  slack::Request parsed =
+      slack::parse_envelope_payload(http.target, http.body, observe_socket_time(now, http));
+  if (const auto* rejection = std::get_if<slack::Rejection>(&parsed)) {
+    ++core_.counters.slack_rejected;
+    core_.note(Level::kWarning, http.uuid, "refused an envelope: " + rejection->reason);
+    return core_.reply(http, rejection->status, "", "text/plain");
+  }
+  if (auto* event = std::get_if<slack::EventCallback>(&parsed)) event->retry = http.retry;
+  router_.serve(now, {std::move(parsed), http.exchange, http.uuid});
+}
+
+// A wrong clock makes a peer refuse signatures, but envelopes have none.
+void SlackEndpoint::serve_probe(const crdt::Now& now, const HttpRequest& http,
+                                std::string_view why_not_ready) {
+  observe_socket_time(now, http);
+  const bool serves = why_not_ready.empty() || why_not_ready == "clock";
+  core_.reply(http, serves ? 200 : 503, "", "text/plain");
+}
+
+crdt::WallTime SlackEndpoint::observe_socket_time(const crdt::Now& now, const HttpRequest& http) {
+  const auto seconds = slack::parse_timestamp(slack::header_of(http.timestamps).value);
+  if (!seconds) return std::chrono::floor<std::chrono::seconds>(now.wall);
+  core_.slack_clock.take(now, crdt::WallTime(*seconds));
+  return crdt::WallTime(*seconds);
 }
 
 void SlackEndpoint::observe_signature(const crdt::Now& now, const slack::HttpRequest& request,

@@ -1,5 +1,5 @@
-// Receives Slack's HTTP requests: authenticates them, learns Slack's time from their timestamps,
-// and passes them to the router.
+// Receives Slack's HTTP requests and Socket Mode envelopes: authenticates the former, learns
+// Slack's time from their timestamps, and passes them to the router.
 #pragma once
 
 #include "node/replica/request_router.h"
@@ -14,7 +14,14 @@ class SlackEndpoint {
 
   void serve(const crdt::Now& now, const HttpRequest& http);
 
+  // These take the requests of node/core/socket_request.h. `why_not_ready` is Health's.
+  void serve_envelope(const crdt::Now& now, const HttpRequest& http);
+  void serve_probe(const crdt::Now& now, const HttpRequest& http, std::string_view why_not_ready);
+
  private:
+  // Returns Slack's time as the Socket Mode client knows it, or else the local time.
+  crdt::WallTime observe_socket_time(const crdt::Now& now, const HttpRequest& http);
+
   // Counts bad signatures. A timestamp with a valid signature is used even if it was refused as
   // too old or too new, because that reveals a wrong local clock.
   void observe_signature(const crdt::Now& now, const slack::HttpRequest& request,

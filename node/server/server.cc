@@ -109,6 +109,9 @@ boost::system::result<std::unique_ptr<Server>, StartFailure> Server::open(const 
   auto outbound = OutboundServices::open(server->io_, config, *server, log);
   if (!outbound) return StartFailure{outbound.error()};
   server->outbound_ = std::move(*outbound);
+  if (const auto opened = server->open_socket_mode(config); !opened) {
+    return StartFailure{opened.error()};
+  }
   server->drain_ = config.drain;
   server->data_dir_ = config.data_dir;
   server->disk_reserve_bytes_ = config.disk_reserve_bytes;
@@ -236,6 +239,16 @@ crdt::Result<void> Server::listen(const Config& config) {
   return {};
 }
 
+crdt::Result<void> Server::open_socket_mode(const Config& config) {
+  if (config.slack_api.app_token.empty()) return {};
+  auto client = SocketModeClient::open(
+      io_, {.api = config.slack_api, .socket = {.message_bytes_max = config.body_bytes_max}},
+      *this);
+  if (!client) return crdt::Error("cannot use Socket Mode: " + client.error().message);
+  socket_mode_ = std::move(*client);
+  return {};
+}
+
 void Server::run() {
   service_manager_.tell("READY=1");
   journal_due_ = read_clock().steady + kCheckJournalEvery;  // Opening the store has read it.
@@ -262,6 +275,7 @@ SystemFacts Server::measure(const HttpRequest& request) const {
   facts.export_error = outbound_->telemetry().export_error();
   if (request.target.starts_with("/metrics")) {
     facts.metrics = outbound_->telemetry().to_prometheus();
+    if (socket_mode_) facts.metrics += socket_mode_->metrics();
   }
   return facts;
 }
@@ -336,6 +350,7 @@ Uuid Server::next_uuid() {
 
 void Server::perform(Effects&& effects) {
   for (HttpReply& reply : effects.replies) {
+    if (socket_mode_ && socket_mode_->reply(reply)) continue;
     if (!slack_->reply(reply)) admin_->reply(reply);
   }
   for (const StreamPart& part : effects.parts) {
@@ -353,6 +368,7 @@ void Server::drop_links() { peers_->drop_links(); }
 void Server::drop_exchanges(ExchangeId first_kept) {
   slack_->drop_exchanges(first_kept);
   admin_->drop_exchanges(first_kept);
+  if (socket_mode_) socket_mode_->drop_exchanges(first_kept);
 }
 
 // From the event loop, so that a loop that hangs is noticed.
@@ -391,6 +407,7 @@ void Server::begin_drain() {
                                std::to_string(drain_.count()) + " ms");
   static_cast<void>(submit(Draining{}));  // Never refused: it is no work.
   slack_->drain();
+  if (socket_mode_) socket_mode_->stop([] {});
   wait_then(drain_, [this] { begin_stop(); });
 }
 
@@ -401,12 +418,13 @@ void Server::begin_stop() {
     log_.write(Level::kWarning, "some exchanges were not answered in time");
     io_.stop();
   });
-  still_open_ = 2;
+  still_open_ = socket_mode_ ? 3 : 2;
   const auto closed = [this] {
     if (--still_open_ == 0) io_.stop();
   };
   slack_->stop(closed);
   admin_->stop(closed);
+  if (socket_mode_) socket_mode_->stop(closed);
 }
 
 void Server::wait_then(std::chrono::milliseconds time, std::function<void()> go_on) {

@@ -30,6 +30,7 @@
 #include "node/os/log.h"
 #include "node/os/service_manager.h"
 #include "node/server/outbound.h"
+#include "node/socket/client.h"
 
 namespace node {
 
@@ -77,6 +78,7 @@ class Server final : private Performer, private Intake {
   [[nodiscard]] crdt::Result<void> open_store(const Config& config);
   [[nodiscard]] crdt::Result<void> judge_standing(const Config& config);
   [[nodiscard]] crdt::Result<void> listen(const Config& config);
+  [[nodiscard]] crdt::Result<void> open_socket_mode(const Config& config);
   [[nodiscard]] SystemFacts measure(const HttpRequest& request) const;
   // REQUIRES the store is open and all listen.
   [[nodiscard]] std::vector<AdminToken> open_access(const std::string& data_dir);
@@ -102,6 +104,7 @@ class Server final : private Performer, private Intake {
   std::unique_ptr<HttpServer> admin_;
   std::unique_ptr<PeerTransport> peers_;
   std::unique_ptr<OutboundServices> outbound_;
+  std::unique_ptr<SocketModeClient> socket_mode_;  // Null without an app-level token.
   std::unique_ptr<Driver> driver_;
   boost::asio::signal_set signals_;
   std::string data_dir_;
@@ -120,7 +123,7 @@ class Server final : private Performer, private Intake {
   Stage stage_ = Stage::kServing;
   std::chrono::milliseconds drain_{0};
   ServiceManager service_manager_;
-  int still_open_ = 0;  // HTTP servers with connections, while stopping.
+  int still_open_ = 0;  // HTTP servers and clients with connections, while stopping.
 };
 
 }  // namespace node

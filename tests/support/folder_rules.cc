@@ -24,10 +24,10 @@ const std::vector<std::string_view> kFolderOrder = {
     kAnyFeature, "slack", "slack/fake/core", "slack/fake/channels", "slack/fake",
 
     "node/core", "node/state", "node/admin", "node/replica", "node/engine", "node/os", "node/disk",
-    "node/net", "node/s3", "node/picture", "node/telemetry", "node/config", "node/backup",
-    "node/server", "node/cli/common", "node/cli/diagnose", "node/cli/cluster", "node/cli/data",
-    "node/cli/app", "node/cli/harness", "node/cli/demo", "node/cli/bench/load", "node/cli/bench",
-    "node",
+    "node/net", "node/s3", "node/picture", "node/telemetry", "node/socket", "node/config",
+    "node/backup", "node/server", "node/cli/common", "node/cli/diagnose", "node/cli/cluster",
+    "node/cli/data", "node/cli/app", "node/cli/harness", "node/cli/demo", "node/cli/bench/load",
+    "node/cli/bench", "node",
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
     "simulation/check", "simulation/run", "simulation/report", "simulation/cli",

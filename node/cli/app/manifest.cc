@@ -66,8 +66,9 @@ void add_manifest(CLI::App& app, Action& action) {
   auto options = std::make_shared<slack::AppManifestOptions>();
   CLI::App* command = app.add_subcommand("manifest", "print the Slack app manifest as JSON");
   add_parsed_option(*command, "--url", options->public_url, parse_app_url,
-                    "the cluster's public https:// URL, as in slack.public_url")
-      ->required();
+                    "the cluster's public https:// URL, as in slack.public_url");
+  command->add_flag("--socket-mode", options->socket_mode,
+                    "receive requests over Socket Mode; only OAuth then needs --url");
   add_parsed_option(*command, "--name", options->name, parse_app_name,
                     "the app's name; default: " + options->name);
   add_parsed_option(*command, "--incident-command", options->incident_command, parse_slash_name,
@@ -79,9 +80,17 @@ void add_manifest(CLI::App& app, Action& action) {
   command->add_flag("--json")->description("no effect: the output is always JSON");
   command->footer(
       "Paste the output at https://api.slack.com/apps under Create New App, From a manifest.\n"
-      "\nExample:\n  muster manifest --url https://muster.example.com");
-  command->callback(
-      [options, &action] { action = [options] { return print_manifest(*options); }; });
+      "\nExample:\n  muster manifest --url https://muster.example.com\n"
+      "  muster manifest --socket-mode");
+  command->callback([options, &action] {
+    if (options->public_url.empty() && !options->socket_mode) {
+      throw CLI::RequiredError("--url or --socket-mode");
+    }
+    if (options->public_url.empty() && options->token_rotation) {
+      throw CLI::ValidationError("--token-rotation", "OAuth needs --url");
+    }
+    action = [options] { return print_manifest(*options); };
+  });
 }
 
 }  // namespace node::cli

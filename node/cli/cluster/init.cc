@@ -30,6 +30,7 @@ struct InitOptions {
   std::string operator_dir;
   std::string address;
   Listens listens;
+  bool socket_mode = false;
   bool json = false;
 };
 
@@ -94,9 +95,10 @@ void found_cluster(const InitOptions& options, const OperatorKeys& keys, NodeFil
 }
 
 void print_secret_step(const InitOptions& options) {
-  std::cout << "  1. put Slack's signing secret into " << options.dir
-            << "/signing-secret and chmod 600 it; the same\n     with the app's bot token and "
-            << options.dir << "/bot-token, for boards in channels\n";
+  std::cout << "  1. put Slack's " << (options.socket_mode ? "app-level token" : "signing secret")
+            << " into " << options.dir << (options.socket_mode ? "/app-token" : "/signing-secret")
+            << " and chmod 600 it; the same\n     with the app's bot token and " << options.dir
+            << "/bot-token, for boards in channels\n";
 }
 
 void print_next_steps(const InitOptions& options, const std::string& public_key) {
@@ -135,6 +137,10 @@ void print_json(const InitOptions& options, const NodeFiles& files) {
                       {"config", options.dir + "/config.json"},
                       {"signing_secret", options.dir + "/signing-secret"},
                       {"bot_token", options.dir + "/bot-token"}};
+  if (options.socket_mode) {
+    made.erase("signing_secret");
+    made["app_token"] = options.dir + "/app-token";
+  }
   made["address"] = options.address;
   if (!options.operator_dir.empty()) {
     made["operator_key"] = options.operator_dir + "/operator.key";
@@ -163,6 +169,7 @@ crdt::Result<void> init(InitOptions& options) {
   files.cluster = options.cluster;
   files.letter = options.letter[0];
   files.listens = options.listens;
+  files.socket_mode = options.socket_mode;
   const auto identity = identity_in(options.dir);
   if (!identity) return identity.error();
   files.identity = *identity;
@@ -212,6 +219,8 @@ void add_init(CLI::App& app, Action& action) {
   command->add_option("--listen", options->listens.peers, "for peers; default 0.0.0.0:7100");
   command->add_option("--slack-listen", options->listens.slack, "default 127.0.0.1:8080");
   command->add_option("--admin-listen", options->listens.admin, "default 127.0.0.1:8081");
+  command->add_flag("--socket-mode", options->socket_mode,
+                    "connect to Slack with an app-level token; needs no public address");
   command->add_flag("--json", options->json, "what was made, as JSON: keys and where files are");
   command->footer(
       "Example:\n  muster init --name a --cluster demo --dir /var/lib/muster \\\n"

@@ -7,6 +7,7 @@
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <sstream>
 #include <string>
 
 #include "gossip/roster/join_refusal.h"
@@ -94,10 +95,12 @@ void take(gossip::JoinAnswer answer, NodeFiles& files) {
   membership.entries = std::move(answer.entries);
   files.membership = std::move(membership);
   files.cluster_secret = answer.cluster_secret;
-  // As node/config/config.cc writes them.
-  const std::size_t end = std::min(answer.secrets.find('\n'), answer.secrets.size());
-  files.signing_secret = answer.secrets.substr(0, end);
-  files.bot_token = answer.secrets.substr(std::min(end + 1, answer.secrets.size()));
+  // One per line, as node/config/peers_section.cc writes them.
+  std::istringstream lines(answer.secrets);
+  for (std::string* secret : {&files.signing_secret, &files.bot_token, &files.app_token}) {
+    std::getline(lines, *secret);
+  }
+  files.socket_mode = !files.app_token.empty();
 }
 
 // What the options say.

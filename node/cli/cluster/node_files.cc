@@ -25,9 +25,12 @@ std::string config_text(const NodeFiles& files) {
   config["data_dir"] = "store";
   config["identity_file"] = "identity.key";
   config["retention_days"] = 365;
-  config["slack"] = {{"listen", files.listens.slack},
-                     {"signing_secret_file", "signing-secret"},
-                     {"bot_token_file", "bot-token"}};
+  config["slack"] = {{"listen", files.listens.slack}};
+  if (!files.socket_mode || !files.signing_secret.empty()) {
+    config["slack"]["signing_secret_file"] = "signing-secret";
+  }
+  if (files.socket_mode) config["slack"]["app_token_file"] = "app-token";
+  config["slack"]["bot_token_file"] = "bot-token";
   config["admin"] = {{"listen", files.listens.admin}};
   config["peers"] = {{"listen", files.listens.peers},
                      {"cluster", files.cluster},
@@ -136,8 +139,9 @@ crdt::Result<void> write_files(const NodeFiles& files) {
     const auto done = write(files, "membership", membership_text(*files.membership));
     if (!done) return done;
   }
-  for (const auto& [name, secret] : {std::pair("signing-secret", &files.signing_secret),
-                                     std::pair("bot-token", &files.bot_token)}) {
+  for (const auto& [name, secret] :
+       {std::pair("signing-secret", &files.signing_secret),
+        std::pair("bot-token", &files.bot_token), std::pair("app-token", &files.app_token)}) {
     std::error_code ignored;
     const bool there = std::filesystem::exists(files.dir + "/" + name, ignored);
     if (secret->empty() || there) continue;  // Whoever put one there before knows why.

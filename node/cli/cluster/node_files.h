@@ -1,7 +1,8 @@
 // NodeFiles: the folder of a new node, as `muster init` and `muster join` write it.
 //
 // Shape    config.json, identity.key; of a cluster with operators also membership, cluster-secret
-//          and, where they are known, signing-secret and bot-token. Secrets have mode 0600.
+//          and, where they are known, signing-secret, bot-token and app-token. Secrets have
+//          mode 0600.
 // Errors   nothing that is there is ever replaced.
 #pragma once
 
@@ -32,6 +33,8 @@ struct NodeFiles {
   gossip::PreSharedKey cluster_secret;  // Where there is a membership.
   std::string signing_secret;           // Empty: whoever sets the node up puts it there.
   std::string bot_token;                // The same.
+  std::string app_token;                // The same.
+  bool socket_mode = false;
 };
 
 // What is wrong with the names and addresses that were asked for.

@@ -22,6 +22,7 @@
 #include "node/cli/diagnose/doctor_findings.h"
 #include "node/cli/diagnose/doctor_probe.h"
 #include "node/cli/diagnose/doctor_slack.h"
+#include "node/cli/diagnose/doctor_socket.h"
 #include "node/config/config.h"
 #include "node/config/local_access.h"
 #include "node/core/version.h"
@@ -170,6 +171,7 @@ class Examination {
     if (config_ && config_->admits_no_workspace()) {
       find("no-workspace", kNoWorkspaceWarning, "list the workspace ids and restart this peer");
     }
+    if (config_) take(examine_app_token(config_->slack_api, kSlackPatience));
     if (!config_ || (config_->slack_api.token.empty() && config_->slack_api.lacks.empty())) return;
     looked_at_.emplace_back("Slack's Web API");
     take(examine_slack_api(config_->slack_api, kSlackPatience));
@@ -223,6 +225,8 @@ class Examination {
     } else {
       status_ = Json::parse(answer->body, nullptr, false);
       if (!status_.is_object()) refused(*client, crdt::Error("what answers there is no peer"));
+      const auto metrics = client->call("GET", "/metrics");
+      if (metrics) take(judge_socket_mode(metrics->body));
     }
   }
 

@@ -27,8 +27,8 @@ std::string response_text(HttpAnswer answer) {
 // Owned by its pending operation, so it closes when it starts no other.
 class HttpResponder::Connection : public std::enable_shared_from_this<Connection> {
  public:
-  Connection(TcpSocket socket, const Handler& handler)
-      : socket_(std::move(socket)), handler_(handler) {
+  Connection(TcpSocket socket, const HttpResponder& owner)
+      : socket_(std::move(socket)), owner_(owner) {
     tune(socket_);
   }
 
@@ -44,12 +44,19 @@ class HttpResponder::Connection : public std::enable_shared_from_this<Connection
 
  private:
   void parse() {
+    if (owner_.takeover_ && !parsing_) {
+      const bool complete = in_.find("\r\n\r\n") != std::string::npos;
+      if (!complete && in_.size() < chunk_.size()) return read();
+      if (in_.starts_with(owner_.takeover_prefix_))
+        return owner_.takeover_(std::move(socket_), in_);
+    }
+    parsing_ = true;
     std::size_t taken = 0;
     const HttpParser::State state = parser_.put(in_, taken);
     in_.erase(0, taken);
     if (state == HttpParser::State::kRefused) return;
     if (state != HttpParser::State::kDone) return read();
-    auto answer = handler_(parser_.take());
+    auto answer = owner_.handler_(parser_.take());
     parser_.reset();
     if (!answer) return read();
     out_ = response_text(std::move(*answer));
@@ -61,7 +68,8 @@ class HttpResponder::Connection : public std::enable_shared_from_this<Connection
   }
 
   TcpSocket socket_;
-  const Handler& handler_;
+  const HttpResponder& owner_;
+  bool parsing_ = false;  // The parser has received the start of the first request.
   HttpParser parser_{kBodyBytesMax};
   std::array<char, 16 << 10> chunk_{};
   std::string in_;
@@ -79,7 +87,7 @@ crdt::Result<std::string> HttpResponder::listen() {
 void HttpResponder::accept() {
   acceptor_.async_accept([this](boost::system::error_code error, TcpSocket socket) {
     if (error == boost::asio::error::operation_aborted) return;
-    if (!error) std::make_shared<Connection>(std::move(socket), handler_)->read();
+    if (!error) std::make_shared<Connection>(std::move(socket), *this)->read();
     accept();
   });
 }

@@ -25,6 +25,14 @@ class HttpResponder {
   HttpResponder(boost::asio::io_context& io, Handler handler)
       : acceptor_(io.get_executor()), handler_(std::move(handler)) {}
 
+  // Gives a connection to `takeover` if its first request starts with `prefix`. `head` is what has
+  // been read, and includes all headers.
+  using Takeover = std::function<void(TcpSocket socket, const std::string& head)>;
+  void hand_over(std::string prefix, Takeover takeover) {
+    takeover_prefix_ = std::move(prefix);
+    takeover_ = std::move(takeover);
+  }
+
   // Starts to accept connections. Returns "127.0.0.1:port".
   [[nodiscard]] crdt::Result<std::string> listen();
 
@@ -35,6 +43,8 @@ class HttpResponder {
 
   TcpAcceptor acceptor_;
   Handler handler_;
+  std::string takeover_prefix_;
+  Takeover takeover_;
 };
 
 }  // namespace node::cli

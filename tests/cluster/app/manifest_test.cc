@@ -22,6 +22,19 @@ TEST(ManifestCommand, AppliesAndNormalizesItsOptions) {
   EXPECT_EQ(manifest["settings"]["org_deploy_enabled"], true);
 }
 
+TEST(ManifestCommand, SocketModeNeedsAUrlOnlyForOAuth) {
+  const std::string text = tests::run_muster({"manifest", "--socket-mode"});
+  EXPECT_EQ(nlohmann::json::parse(text)["settings"]["socket_mode_enabled"], true);
+  EXPECT_THAT(text, testing::Not(HasSubstr("/slack/")));
+  const std::string with_oauth =
+      tests::run_muster({"manifest", "--socket-mode", "--url", "https://example.com"});
+  EXPECT_EQ(tests::count_of(with_oauth, "/slack/"), 1);
+  EXPECT_THAT(with_oauth, HasSubstr("https://example.com/slack/oauth/callback"));
+  EXPECT_THAT(tests::run_muster({"manifest"}, 2), HasSubstr("--url or --socket-mode"));
+  EXPECT_THAT(tests::run_muster({"manifest", "--socket-mode", "--token-rotation"}, 2),
+              HasSubstr("OAuth needs --url"));
+}
+
 TEST(ManifestCommand, RefusesInvalidOptions) {
   for (const char* url : {"", "example.com", "http://example.com", "https://example.com/?a"}) {
     EXPECT_THAT(tests::run_muster({"manifest", "--url", url}, 2), HasSubstr("--url: "));

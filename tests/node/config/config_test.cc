@@ -163,6 +163,30 @@ TEST_F(ConfigTest, SaysWhichSecretItCannotRead) {
   EXPECT_THAT(refusal(), HasSubstr("secret holds a token of Slack's; Slack shows the secret"));
 }
 
+TEST_F(ConfigTest, SocketModeNeedsNoSigningSecret) {
+  config_json["slack"].erase("signing_secret_file");
+  EXPECT_THAT(refusal(), HasSubstr("app_token_file"));
+  ::setenv("MUSTER_TEST_APP_TOKEN", " xapp-1-A1-abc\n", 1);
+  config_json["slack"]["app_token_env"] = "MUSTER_TEST_APP_TOKEN";
+  const auto config = load();
+  ::unsetenv("MUSTER_TEST_APP_TOKEN");
+  ASSERT_TRUE(config) << config.error().message;
+  EXPECT_EQ(config->slack_api.app_token, "xapp-1-A1-abc");
+  EXPECT_EQ(config->replica.signing_secret, "");
+  EXPECT_THAT(refusal(), HasSubstr("MUSTER_TEST_APP_TOKEN is not set"));
+}
+
+TEST_F(ConfigTest, NamesTheWrongKindOfToken) {
+  write("bot", "xoxb-hidden");
+  write("app", "xapp-hidden");
+  EXPECT_THAT(refusal_of("/slack/app_token_file", "bot"),
+              AllOf(HasSubstr("slack.app_token_file"), HasSubstr("found a bot or user token"),
+                    testing::Not(HasSubstr("hidden"))));
+  EXPECT_THAT(refusal_of("/slack/bot_token_file", "app"),
+              HasSubstr("belongs in slack.app_token_file"));
+  EXPECT_THAT(refusal_of("/slack/app_token_file", "nowhere"), HasSubstr("App-Level Tokens"));
+}
+
 TEST_F(ConfigTest, TakesTheSigningSecretFromTheEnvironmentToo) {
   config_json["slack"]["signing_secret_env"] = "MUSTER_TEST_SECRET";
   EXPECT_THAT(refusal(), HasSubstr("expected this or signing_secret_env, and not both"));

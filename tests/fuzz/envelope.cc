@@ -1,0 +1,19 @@
+// A Socket Mode message, down to its request and its acknowledgement.
+#include <nlohmann/json.hpp>
+
+#include "slack/inbound/socket_mode.h"
+#include "slack/text/json_reader.h"
+#include "tests/fuzz/target.h"
+
+FUZZ_TARGET(envelope) {
+  const slack::SocketMessage message = slack::parse_socket_message(bytes);
+  const auto* envelope = std::get_if<slack::SocketEnvelope>(&message);
+  if (envelope == nullptr) return;
+  const crdt::WallTime sent_at(std::chrono::seconds(1'790'000'000));
+  const slack::Request request =
+      slack::parse_envelope_payload(envelope->type, envelope->payload, sent_at);
+  if (const auto* command = slack::command_in(request)) CHECK(command->signed_at == sent_at);
+  const auto ack = slack::parse_json(slack::envelope_ack(*envelope, "{}"));
+  CHECK(ack && slack::string_at(*ack, "envelope_id") == envelope->id);
+  CHECK(ack->contains("payload") == envelope->accepts_response_payload);
+}
