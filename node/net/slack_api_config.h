@@ -1,4 +1,4 @@
-// SlackApiConfig: where Slack's Web API is, and the token that opens it.
+// Where Slack's Web API is, the tokens for it, and which URLs from Slack a peer may use.
 //
 // Errors   sentences that never hold the token.
 #pragma once
@@ -34,5 +34,22 @@ struct ApiUrl {
 // An Error where no header could carry it.
 [[nodiscard]] crdt::Result<void> check_token(std::string_view token);
 [[nodiscard]] crdt::Result<void> check_app_token(std::string_view token);
+
+// A URL that arrived in a message from Slack. It is a credential, so errors do not quote it.
+struct SlackUrl {
+  bool tls = true;
+  std::string host;  // In lower case, without brackets.
+  std::uint16_t port = 443;
+  std::string target;  // The path and the query.
+
+  bool operator==(const SlackUrl&) const = default;
+};
+
+enum class UrlScheme { kHttp, kWebSocket };
+
+// Accepts a URL that has the origin of `api`, or that uses TLS on port 443 of slack.com,
+// slack-gov.com or one of their subdomains.
+[[nodiscard]] crdt::Result<SlackUrl> parse_slack_url(std::string_view text, UrlScheme scheme,
+                                                     const ApiUrl& api);
 
 }  // namespace node

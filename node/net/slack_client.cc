@@ -9,7 +9,6 @@
 
 #include "crdt/base/number_in.h"
 #include "node/net/host_port.h"
-#include "node/net/slack_url.h"
 #include "slack/feature/picture.h"
 #include "slack/outbound/api_body.h"
 #include "slack/outbound/web_api.h"

@@ -10,7 +10,7 @@
 #include <memory>
 #include <string>
 
-#include "node/net/slack_url.h"
+#include "node/net/slack_api_config.h"
 #include "node/net/tcp.h"
 #include "node/net/tls_trust.h"
 

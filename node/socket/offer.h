@@ -5,7 +5,7 @@
 #include <string>
 
 #include "node/core/effects.h"
-#include "node/net/slack_url.h"
+#include "node/net/slack_api_config.h"
 #include "node/socket/state.h"
 
 namespace node {

@@ -1,4 +1,4 @@
-#include "node/net/slack_url.h"
+#include "node/net/slack_api_config.h"
 
 #include <gtest/gtest.h>
 
