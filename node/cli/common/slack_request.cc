@@ -31,8 +31,9 @@ std::string fresh_trigger_id() {
 }
 
 std::string form_of(const SlashCommand& command) {
+  // A peer refuses to post to this host, so a made-up command never reaches Slack.
   const std::string response_url =
-      "https://hooks.slack.com/commands/" + command.team_id + "/" + command.trigger_id;
+      "https://hooks.slack.invalid/commands/" + command.team_id + "/" + command.trigger_id;
   const std::initializer_list<std::pair<std::string_view, std::string_view>> fields = {
       {"token", command.token},
       {"team_id", command.team_id},
