@@ -1,6 +1,5 @@
 #include "slack/features.h"
 
-#include "slack/incident/board/feature.h"
 #include "slack/incident/feature.h"
 #include "slack/install/feature.h"
 #include "slack/persona/feature.h"
@@ -22,8 +21,7 @@ Scopes scopes_of(const Features& features) {
 
 Features make_features() {
   Features features;
-  features.push_back(incident::make_feature());
-  features.push_back(incident::make_board_feature());
+  incident::add_features(features);
   features.push_back(persona::make_feature());
   features.push_back(install::make_feature(scopes_of(features)));  // Must stay last.
   return features;

@@ -118,6 +118,12 @@ add_test(NAME app.manifest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cluster/app/manif
                                    $<TARGET_FILE:muster> ${CMAKE_CURRENT_BINARY_DIR}/manifest_types)
 set_tests_properties(app.manifest PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
 
+# Checks the incident features' messages and views against Slack's types.
+add_test(NAME app.payloads
+         COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/replica/incident/payload_types.sh
+                 $<TARGET_FILE:node_test> ${CMAKE_CURRENT_BINARY_DIR}/payload_types)
+set_tests_properties(app.payloads PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
+
 # Builds the Debian package from the existing binaries and checks it.
 if(TARGET package_files)
   add_test(NAME deploy.package COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/deploy/package.sh

@@ -5,6 +5,7 @@
 #include "crdt/document/edit.h"
 #include "crdt/document/state_hash.h"
 #include "crdt/types/mv_register.h"
+#include "slack/incident/settings/settings.h"
 #include "slack/text/ascii.h"
 #include "slack/text/json_reader.h"
 
@@ -105,6 +106,8 @@ void serve_config_put(AdminContext& context, const AdminRequest& request) {
   }
   const std::string fault = fault_of(request.body);
   if (!fault.empty()) return refuse(context, request, 400, fault);
+  const auto valid = slack::incident::validate_config(request.rest, request.body["value"].dump());
+  if (!valid) return refuse(context, request, 400, valid.error().message + "; nothing was changed");
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (!concern) return refuse(context, request, 400, concern.error().message);
   const crdt::Document* document = find(context, request);

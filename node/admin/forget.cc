@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -12,8 +13,8 @@
 #include "crdt/repository/keyspace.h"
 #include "node/state/records.h"
 #include "node/state/retention.h"
+#include "slack/incident/model/links.h"
 #include "slack/incident/model/purge.h"
-#include "slack/incident/model/tasks.h"
 #include "slack/text/ascii.h"
 
 namespace node {
@@ -70,9 +71,7 @@ crdt::Result<std::optional<WallTime>> end_of(AdminContext& context, const std::s
   if (!scanned) return scanned.error();
   const auto document = repository.document(key);
   if (!document) return document.error();
-  for (const crdt::Document::Core& leaf : (*document)->cores()) {
-    if (const auto core = slack::incident::decode_core(leaf.value)) meet(WallTime(core->created));
-  }
+  if (const auto content = slack::incident::newest_content(**document)) meet(*content);
   if (!newest) return std::optional<WallTime>();
   const WallTime now = context.slack_now.value_or(context.now.wall);
   if (std::chrono::abs(now - context.now.wall) > kAheadMax) {
@@ -91,35 +90,64 @@ struct Forgetting {
   nlohmann::json said;
 };
 
+// An empty document key moves the cutoff of all records.
 crdt::Result<crdt::Delta> horizon_delta(AdminContext& context, const AdminRequest& request,
-                                        const std::string& document_key, WallTime before) {
+                                        const std::map<std::string, WallTime>& cutoffs) {
   const std::string key(crdt::kHorizonKey);
   const auto horizon = context.repository.document(key);
   if (!horizon) return horizon.error();
   crdt::Edit edit = edit_of(context, request, key, **horizon, request.token.name);
-  if (document_key.empty()) {
-    crdt::move_horizon(edit, before);
-  } else {
-    crdt::move_horizon_of(edit, document_key, before);
+  for (const auto& [document_key, before] : cutoffs) {
+    if (document_key.empty()) {
+      crdt::move_horizon(edit, before);
+    } else {
+      crdt::move_horizon_of(edit, document_key, before);
+    }
   }
   return edit.finish();
 }
 
+// Returns the cutoff for each of the channel's documents that holds anything. A channel has several
+// after a merge, and one under another name if its id has changed or Muster has created it.
+crdt::Result<std::map<std::string, WallTime>> cutoffs_of(AdminContext& context,
+                                                         const std::string& channel_key) {
+  const auto id = slack::incident::ChannelId::from_key(channel_key).value();
+  const auto links =
+      context.repository.copy_of(std::string(slack::incident::kLinkKeyPrefix) + id.channel);
+  if (!links) return links.error();
+  auto incidents = slack::incident::linked_incidents(*links, {id.installation});
+  incidents.push_back(id);
+  std::map<std::string, WallTime> cutoffs;
+  for (const auto& incident : incidents) {
+    const std::string key = incident.incident_key();
+    const auto before = end_of(context, key);
+    if (!before) return before.error();
+    // A cutoff only grows, even if this peer's time is behind that of the last one.
+    if (*before) cutoffs[key] = std::max(**before, context.repository.horizon().of(key));
+  }
+  return cutoffs;
+}
+
 crdt::Result<Forgetting> forget_channel(AdminContext& context, const AdminRequest& request,
-                                        const std::string& key, WallTime before) {
-  // A horizon only grows, also where this peer knows less of the time than who moved it last.
-  before = std::max(before, context.repository.horizon().of(key));
-  auto horizon = horizon_delta(context, request, key, before);
+                                        const std::string& channel_key,
+                                        const std::map<std::string, WallTime>& cutoffs) {
+  auto horizon = horizon_delta(context, request, cutoffs);
   if (!horizon) return horizon.error();
-  const auto document = context.repository.document(key);
-  if (!document) return document.error();
-  crdt::Edit edit = edit_of(context, request, key, **document, "");
-  const std::size_t tasks = slack::incident::purge_tasks(edit, before);
   Forgetting forgetting;
   forgetting.change.emplace().deltas.push_back(
       {std::string(crdt::kHorizonKey), std::move(*horizon)});
-  if (!edit.empty()) forgetting.change->deltas.push_back({key, edit.finish()});
-  forgetting.said = {{"channel", key}, {"before", seconds_of(before)}, {"tasks", tasks}};
+  std::size_t tasks = 0;
+  WallTime latest;
+  for (const auto& [key, before] : cutoffs) {
+    const auto document = context.repository.document(key);
+    if (!document) return document.error();
+    crdt::Edit edit = edit_of(context, request, key, **document, "");
+    // A merged document's tasks are also in the one that it was merged into.
+    tasks = std::max(tasks, slack::incident::purge_incident(edit, before));
+    latest = std::max(latest, before);
+    if (!edit.empty()) forgetting.change->deltas.push_back({key, edit.finish()});
+  }
+  forgetting.said = {{"channel", channel_key}, {"before", seconds_of(latest)}, {"tasks", tasks}};
   return forgetting;
 }
 
@@ -156,7 +184,7 @@ void serve_before(AdminContext& context, const AdminRequest& request) {
                   "the last " + std::to_string(kKeepMin.count()) +
                       " hours are kept: Slack may still ask about them; give an earlier time");
   }
-  auto delta = horizon_delta(context, request, "", before);
+  auto delta = horizon_delta(context, request, {{"", before}});
   if (!delta) return refuse(context, request, 503, delta.error().message);
   Forgetting forgetting;
   forgetting.change.emplace().deltas.push_back({std::string(crdt::kHorizonKey), std::move(*delta)});
@@ -172,19 +200,19 @@ void serve_channel(AdminContext& context, const AdminRequest& request) {
                   "\"channel\" is the workspace's id, a slash and the channel's, as in "
                   "\"T024BE7LD/C061EG9T2\"");
   }
-  const auto before = end_of(context, *key);
-  if (!before) return refuse(context, request, 503, before.error().message);
+  const auto cutoffs = cutoffs_of(context, *key);
+  if (!cutoffs) return refuse(context, request, 503, cutoffs.error().message);
   const auto& forgotten = context.repository.horizon().documents();
-  if (!*before && forgotten.contains(*key)) {
+  if (cutoffs->empty() && forgotten.contains(*key)) {
     return forget(context, request, told_again(context, *key));
   }
-  if (!*before) {
+  if (cutoffs->empty()) {
     return refuse(context, request, 404,
                   "this peer holds no task, event or answer of " + asked.get<std::string>() +
                       "; nothing was changed. Slack shows the ids of a workspace and a channel in "
                       "the address of its web page");
   }
-  forget(context, request, forget_channel(context, request, *key, **before));
+  forget(context, request, forget_channel(context, request, *key, *cutoffs));
 }
 
 }  // namespace

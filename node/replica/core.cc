@@ -10,6 +10,7 @@
 #include "crdt/repository/keyspace.h"
 #include "gossip/crypto/secret_mark.h"
 #include "node/state/records.h"
+#include "slack/incident/model/events.h"
 
 namespace node {
 
@@ -43,7 +44,10 @@ crdt::Result<crdt::Repository::Outcome> ReplicaCore::commit(const crdt::Change& 
 }
 
 void ReplicaCore::on_insert(const crdt::Record& record) {
-  if (crdt::kind_of(record.key) == kTimelineKind) ++counters.timeline_events;
+  // A request that changes an incident leaves two timeline records, and counts once.
+  if (crdt::kind_of(record.key) == kTimelineKind && !slack::incident::is_activity(record.value)) {
+    ++counters.timeline_events;
+  }
   if (const auto origin = origin_of(record.key, record.value)) {
     newest_record = std::max(newest_record, origin->made);
   }

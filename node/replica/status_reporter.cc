@@ -14,8 +14,8 @@ constexpr std::uint64_t kCountConflictsMax = 1'000;
 }  // namespace
 
 std::optional<std::uint64_t> StatusReporter::count_conflicts() {
-  const std::vector<std::string> keys =
-      core_.repository.document_keys(slack::kChannelKeyPrefix, {}, kCountConflictsMax + 1);
+  const std::vector<std::string> keys = core_.repository.document_keys(
+      slack::incident::kChannelKeyPrefix, {}, kCountConflictsMax + 1);
   if (keys.size() > kCountConflictsMax) return std::nullopt;
   std::uint64_t count = 0;
   for (const std::string& key : keys) {

@@ -42,11 +42,7 @@ std::optional<crdt::Origin> origin_of_timeline(crdt::BytesView key) {
 
 crdt::Record timeline_record(std::string_view document_key, crdt::WallTime asked,
                              const crdt::RequestId& id, crdt::Bytes entry) {
-  crdt::Bytes key;
-  key.reserve(1 + document_key.size() + 1 + crdt::kKsuidBytes);
-  key.append(1, kTimelineKind).append(document_key).append(1, '\0');
-  key.append(crdt::to_bytes(crdt::ksuid_at(asked, id)));
-  return {std::move(key), std::move(entry)};
+  return {slack::timeline_key(document_key, asked, id), std::move(entry)};
 }
 
 crdt::Record request_record(crdt::ReplicaId handler, std::uint64_t event,

@@ -24,10 +24,11 @@
 #include "crdt/document/record.h"
 #include "crdt/repository/horizon.h"
 #include "crdt/repository/repository.h"
+#include "slack/feature/timeline_key.h"
 
 namespace node {
 
-inline constexpr char kTimelineKind = 't';
+using slack::kTimelineKind;
 inline constexpr char kRequestKind = 'q';
 
 [[nodiscard]] crdt::Record timeline_record(std::string_view document_key, crdt::WallTime asked,

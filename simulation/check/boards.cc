@@ -34,7 +34,7 @@ std::string judge(const slack::fake::ChannelMessage& board, const crdt::Document
   slack::incident::Outlook outlook;
   outlook.peers = outlook.seen = peers;
   const auto drawn =
-      slack::incident::draw_board(document, slack::incident::StatusSet::standard(), outlook);
+      slack::incident::draw_board(document, {}, slack::incident::Settings::standard(), outlook);
   const json shown = lasting(board.blocks, peers > 0);
   const json wanted = lasting(drawn.text.blocks, peers > 0);
   if (shown == wanted) return "";

@@ -15,7 +15,7 @@ class Asker {
   explicit Asker(const simulation::Command& command) : command_(command) {}
 
   std::vector<FieldAsked> run() {
-    const auto parsed = slack::incident::parse(command_.text, StatusSet::standard());
+    const auto parsed = slack::incident::parse(command_.text).front();
     std::visit([&](const auto& form) { ask(form); }, parsed);
     return std::move(asked_);
   }
@@ -29,28 +29,30 @@ class Asker {
     asked_.push_back({core_path(id), ""});
     asked_.push_back({text_path(id), add.text});
     if (add.status) status(*add.status, status_path(id));
-    for (const std::string& user : add.users) person(user, kAssigned);
+    for (const std::string& user : add.users) person(user, kOn);
   }
 
   void ask(const Update& update) {
     if (update.text) asked_.push_back({"/text", *update.text});
     if (update.status) status(*update.status);
-    for (const std::string& user : update.assign) person(user, kAssigned);
-    for (const std::string& user : update.unassign) person(user, kTakenOff);
+    for (const std::string& user : update.assign) person(user, kOn);
+    for (const std::string& user : update.unassign) person(user, kOff);
   }
 
-  void ask(const Finish& finish) {
-    switch (finish.verb) {
-      case FinishVerb::kDone:
+  void ask(const TaskAction& action) {
+    switch (action.action) {
+      case Action::kDone:
         return status(std::string(kDone));
-      case FinishVerb::kCancel:
+      case Action::kCancel:
         return status(std::string(kCanceled));
-      case FinishVerb::kReopen:
+      case Action::kReopen:
         return status(StatusSet::standard().initial().name);
-      case FinishVerb::kTake:
-        return person(std::string(kMe), kAssigned);
-      case FinishVerb::kDrop:
-        return person(std::string(kMe), kTakenOff);
+      case Action::kTake:
+        return person(std::string(kMe), kOn);
+      case Action::kDrop:
+        return person(std::string(kMe), kOff);
+      default:
+        return;
     }
   }
 
@@ -60,7 +62,7 @@ class Asker {
 
   void person(const std::string& user, std::string_view value) {
     const std::string who = user == kMe ? command_.user : user;
-    asked_.push_back({"/who/" + who, std::string(value), value == kTakenOff});
+    asked_.push_back({"/who/" + who, std::string(value), value == kOff});
   }
 
   const simulation::Command& command_;

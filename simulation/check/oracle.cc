@@ -32,10 +32,11 @@ std::optional<std::size_t> tasks_known(std::string_view body) {
 
 // "7" of "7 !done", "done 7" and "7: text".
 std::optional<std::uint32_t> bare_number(const std::string& text) {
-  const auto command = slack::incident::parse(text, slack::incident::StatusSet::standard());
+  const auto command = slack::incident::parse(text).front();
   slack::incident::TaskRef ref;
-  if (const auto* update = std::get_if<slack::incident::Update>(&command)) ref = update->task;
-  const auto* finish = std::get_if<slack::incident::Finish>(&command);
+  if (const auto* update = std::get_if<slack::incident::Update>(&command))
+    ref = update->tasks.front();
+  const auto* finish = std::get_if<slack::incident::TaskAction>(&command);
   if (finish != nullptr && finish->tasks.size() == 1) ref = finish->tasks.front();
   return ref.number > 0 && ref.letter == 0 ? std::optional(ref.number) : std::nullopt;
 }

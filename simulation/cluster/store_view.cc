@@ -14,6 +14,7 @@
 #include "slack/feature/field_write.h"
 #include "slack/incident/grammar/grammar.h"
 #include "slack/incident/grammar/status_set.h"
+#include "slack/incident/model/events.h"
 #include "slack/incident/model/tasks.h"
 
 namespace simulation {
@@ -144,6 +145,7 @@ Outline outline_of(node::Store& store) {
 std::map<crdt::RequestId, std::size_t> StoreView::told() const {
   std::map<crdt::RequestId, std::size_t> counts;
   for (const auto& [key, value] : timeline) {
+    if (slack::incident::is_activity(value)) continue;
     if (const auto request = request_of(key)) ++counts[*request];
   }
   return counts;
@@ -233,7 +235,7 @@ std::size_t tasks_numbered(node::Store& store, const std::string& document_key,
 std::set<crdt::Dot> contested_status(node::Store& store, const std::string& document_key,
                                      const std::string& text, crdt::WallTime asked) {
   namespace incident = slack::incident;
-  const auto command = incident::parse(text, incident::StatusSet::standard());
+  const auto command = incident::parse(text).front();
   const auto* update = std::get_if<incident::Update>(&command);
   if (update == nullptr || !update->status || !may_be_contested(store, document_key)) return {};
   crdt::Repository repository;
@@ -243,7 +245,7 @@ std::set<crdt::Dot> contested_status(node::Store& store, const std::string& docu
   const auto document = repository.document(document_key);
   if (document && *document != nullptr) {
     incident::TaskList tasks = incident::read_tasks(**document);
-    const auto named = tasks.find(update->task);
+    const auto named = tasks.find(update->tasks.front());
     if (named.size() == 1 && named.front()->status.in_conflict()) {
       for (const crdt::Leaf& leaf : (*document)->at(incident::status_path(named.front()->id))) {
         dots.insert(leaf.dot);

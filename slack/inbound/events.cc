@@ -53,6 +53,10 @@ Request parse_callback(const json& envelope, std::string_view body, crdt::WallTi
   // On Enterprise Grid, the envelope can name another workspace than the one that has the app.
   for (const json& authorization : child(envelope, "authorizations")) {
     if (auto team = string_at(authorization, "team_id"); !team.empty()) callback.team_id = team;
+    // In a shared channel, it can also name another organization.
+    if (member(authorization, "enterprise_id") != nullptr) {
+      callback.enterprise_id = string_at(authorization, "enterprise_id");
+    }
     if (true_at(authorization, "is_bot"))
       callback.bot_user_id = string_at(authorization, "user_id");
   }

@@ -31,8 +31,11 @@ SlashCommand sender_of(const json& payload, std::string_view text, crdt::WallTim
   command.trigger_id = string_at(payload, "trigger_id");
   command.response_url = string_at(payload, "response_url");
   command.channel_name = string_at(child(payload, "channel"), "name");
-  // An organization-wide app gets no team, except as an attribute of the user.
-  if (command.team_id.empty()) command.team_id = string_at(child(payload, "user"), "team_id");
+  // An organization-wide app gets no team. In a channel, the user's can be an outsider's.
+  const bool own_user = string_at(payload, "type") == "shortcut" ||
+                        string_at(child(payload, "view"), "type") == "home";
+  if (command.team_id.empty() && own_user)
+    command.team_id = string_at(child(payload, "user"), "team_id");
   // A retry repeats all of the payload.
   command.id = crdt::request_id_of(
       {string_at(payload, "api_app_id"), command.installation(),

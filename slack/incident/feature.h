@@ -1,4 +1,4 @@
-// The incident feature: the /ir command and the buttons on a board.
+// The incident feature: takes every request about incidents. See docs/incident-design.md.
 #pragma once
 
 #include <memory>
@@ -7,6 +7,10 @@
 
 namespace slack::incident {
 
+// Adds the incident, board and notice features.
+void add_features(Features& features);
+
+// The incident feature alone, as on a peer that cannot call Slack.
 [[nodiscard]] std::unique_ptr<Feature> make_feature();
 
 }  // namespace slack::incident

@@ -2,43 +2,30 @@
 
 #include <utility>
 
-#include "slack/incident/grammar/command.h"
-#include "slack/incident/grammar/grammar.h"
-#include "slack/incident/model/timeline.h"
-#include "slack/incident/view/render.h"
+#include "slack/incident/front/respond.h"
 
 namespace slack {
 
-Outcome run_command(const SlashCommand& command, const CommandContext& context, crdt::Edit edit) {
-  const crdt::Document& document = edit.document();
-  incident::Command parsed = incident::parse(command.text, context.statuses);
-  if (context.seen != nullptr) {
-    parsed = incident::as_pressed(std::move(parsed), *context.seen, document);
-  }
-  const incident::Context situation{command.user_id, command.user_name, command.signed_at,
-                                    context.now,     context.letter,    context.split};
-  const incident::Decision decision =
-      incident::decide(document, parsed, situation, context.statuses, edit);
-  const incident::Audience audience{command.user_id, command.command, context.split};
-
-  Outcome outcome;
-  outcome.verb = incident::verb_of(parsed);
-  outcome.reply = incident::render(decision, context.statuses, audience);
-  if (!decision.changed) return outcome;
-  outcome.confirmation = decision.notices.empty();
-  outcome.edit.emplace(std::move(edit));
-  outcome.timeline_entry =
-      incident::encode({command.id, command.signed_at, outcome.verb, command.text, command.user_id,
-                        command.team_id, document_key(command)});
-  outcome.describe = incident::encode_detail;
-  return outcome;
+std::string document_key(const SlashCommand& command) {
+  return incident::ChannelId{command.installation(), command.channel_id}.incident_key();
 }
 
 HandlerResult handle(const SlashCommand& command, const crdt::Document& document,
                      HandlerContext context) {
+  incident::Situation situation{.id = {command.installation(), command.channel_id},
+                                .now = context.now,
+                                .letter = context.letter,
+                                .split = context.split,
+                                .user_name = command.user_name};
+  if (context.timeline != nullptr) {
+    situation.history = [&](crdt::WallTime) { return incident::to_history(*context.timeline); };
+  }
   crdt::Edit edit(document, context.self, {command.id, command.user_id},
                   {command.signed_at.time_since_epoch().count()}, std::move(context.previous));
-  Outcome outcome = run_command(command, context, std::move(edit));
+  Outcome outcome = incident::command_outcome(
+      command, situation, std::move(edit),
+      incident::parse(command.text,
+                      incident::vocabulary_of(command, situation.settings, document)));
   HandlerResult result;
   result.verb = outcome.verb;
   result.reply = to_ephemeral_json(*outcome.reply);
@@ -48,6 +35,7 @@ HandlerResult handle(const SlashCommand& command, const crdt::Document& document
   result.delta = std::move(change.delta);
   result.answer = std::move(change.answer);
   result.entry = std::move(outcome.timeline_entry);
+  result.activity = std::move(outcome.records.front().value);
   result.detail = std::move(change.detail);
   return result;
 }

@@ -1,55 +1,43 @@
-// Runs one /ir command against a channel's document. Equal inputs give equal bytes.
+// Runs one /ir command against a document, without a replica. For benchmarks, tests and fuzzers.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "crdt/base/instant.h"
-#include "crdt/base/result.h"
 #include "crdt/document/delta.h"
 #include "crdt/document/document.h"
-#include "crdt/document/dot.h"
-#include "crdt/document/version_vector.h"
-#include "slack/feature/outcome.h"
 #include "slack/inbound/request.h"
-#include "slack/incident/grammar/status_set.h"
-#include "slack/incident/model/channel_key.h"
-#include "slack/incident/model/click.h"
-#include "slack/incident/model/decide.h"
 
 namespace slack {
 
-// What a command depends on besides its text and the document.
-struct CommandContext {
+struct HandlerContext {
   crdt::WallTime now;
-  char letter = 'a';                     // This peer's task-number suffix.
-  bool split = false;                    // Some peer is unreachable.
-  const incident::Seen* seen = nullptr;  // For a button press: what the board showed.
-  const incident::StatusSet& statuses = incident::StatusSet::standard();
-};
-
-// REQUIRES an unused edit of the channel's document, with the command's id, author and time.
-[[nodiscard]] Outcome run_command(const SlashCommand& command, const CommandContext& context,
-                                  crdt::Edit edit);
-
-// The rest of this file runs a command without a replica, for benchmarks and tests.
-
-struct HandlerContext : CommandContext {
+  char letter = 'a';   // This peer's task-number suffix.
+  bool split = false;  // Some peer is unreachable.
   crdt::ReplicaId self;
   crdt::VersionVector previous;  // See crdt::Edit.
   std::uint64_t event = 0;       // The log row that the change will get.
+  // The values of the channel's timeline records, for `undo` and `timeline`.
+  const std::vector<crdt::Bytes>* timeline = nullptr;
 };
 
 struct HandlerResult {
-  std::string_view verb;  // "add", "board", "ask": for metrics and logs. Static.
-  std::string reply;      // JSON of an ephemeral message, to be sent with 200.
-  bool remarks = false;   // It says more than that what was asked for is done.
+  std::string_view verb;  // Static.
+  std::string reply;      // The JSON of an ephemeral message.
+  bool remarks = false;   // The reply says more than that the command succeeded.
+  // The rest is set only if the command changed something.
   std::optional<crdt::Delta> delta;
-  std::string answer;  // With a delta: the reply as it is kept, for reply_again().
-  std::string entry;   // With a delta: the timeline record, from the request alone.
-  std::string detail;  // With a delta: what this replica did.
+  std::string answer;    // The reply as it is stored, for reply_again().
+  std::string entry;     // The Entry record.
+  std::string activity;  // The record of the events.
+  std::string detail;
 };
+
+// Returns the key of the command's incident, if its channel has no links.
+[[nodiscard]] std::string document_key(const SlashCommand& command);
 
 [[nodiscard]] HandlerResult handle(const SlashCommand& command, const crdt::Document& document,
                                    HandlerContext context);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <utility>
 
 #include "slack/inbound/request.h"
@@ -12,8 +13,6 @@ namespace slack {
 namespace {
 
 constexpr std::size_t kIdCharsMin = 9;  // Slack's have 9 to 11 today; "@HOME" is no id.
-
-constexpr std::string_view kEllipsis = "…";
 
 constexpr std::array<std::pair<char, std::string_view>, 3> kEntities{
     {{'&', "&amp;"}, {'<', "&lt;"}, {'>', "&gt;"}}};
@@ -32,10 +31,20 @@ std::size_t wire_chars(std::string_view plain) {
   return entity.empty() ? 1 : entity.size();
 }
 
-bool starts_ignoring_scheme(std::string_view url, std::string_view label) {
-  const std::size_t scheme = url.find("://");
-  if (scheme != std::string_view::npos && url.substr(scheme + 3) == label) return true;
-  return url == label || (url.starts_with("mailto:") && url.substr(7) == label);
+// Whether the label is what a user typed before Slack made it a link to `url`.
+bool label_spells_target(std::string_view url, std::string_view label) {
+  if (url.starts_with("tel:")) {
+    const auto digits = [](std::string_view text) {
+      std::string out;
+      std::copy_if(text.begin(), text.end(), std::back_inserter(out), is_digit);
+      return out;
+    };
+    if (std::none_of(label.begin(), label.end(), is_letter)) return digits(url) == digits(label);
+  }
+  if (url == label) return true;
+  url.remove_prefix(url.find(':') + 1);
+  if (url.starts_with("//")) url.remove_prefix(2);
+  return url == label || (url.ends_with('/') && url.substr(0, url.size() - 1) == label);
 }
 
 // What stands between '<' and '>', as people would read it.
@@ -50,13 +59,14 @@ std::string reference_text(std::string_view inside) {
     return name.starts_with(kind) ? name : kind + name;
   }
   if (kind == '!') {
-    const std::string name = labelled ? label : unescape(target.substr(1));
-    // A date's fallback is words; everything else behind '!' calls somebody.
+    const std::size_t prefix = target.starts_with(kGroupPrefix) ? kGroupPrefix.size() : 1;
+    const std::string name = labelled ? label : unescape(target.substr(prefix));
+    // A date's label is its fallback text. Every other "<!...>" is a mention.
     return name.starts_with('@') || target.starts_with("!date") ? name : '@' + name;
   }
   const std::string url = unescape(target);
-  if (!labelled || starts_ignoring_scheme(url, label)) return url;
-  return label + " (" + url + ')';
+  if (!labelled) return url;
+  return label_spells_target(url, label) ? label : label + " (" + url + ')';
 }
 
 // C0, DEL, and C1, which UTF-8 spells as C2 80 to C2 9F.
@@ -67,8 +77,8 @@ bool is_control(const CodePoint& point) {
 void append_readable(std::string& out, std::string_view text) {
   while (!text.empty()) {
     const auto odd = std::find_if(text.begin(), text.end(), [](char c) {
-      const auto octet = static_cast<unsigned char>(c);
-      return octet < 0x20 || octet >= 0x7F;
+      const auto byte = static_cast<unsigned char>(c);
+      return byte < 0x20 || byte >= 0x7F;
     });
     const auto plain = static_cast<std::size_t>(odd - text.begin());
     out += text.substr(0, plain);
@@ -86,17 +96,6 @@ void append_readable(std::string& out, std::string_view text) {
   }
 }
 
-bool in_word(char c) {
-  return is_letter(c) || is_digit(c) || c == '_' || static_cast<unsigned char>(c) >= 0x80;
-}
-
-// The id behind the '@' or '#' at the front of `text`, or nothing.
-std::string_view id_at(std::string_view text) {
-  const auto end = std::find_if_not(text.begin() + 1, text.end(), in_word);
-  const auto id = text.substr(1, static_cast<std::size_t>(end - text.begin()) - 1);
-  return looks_like_id(id, text.front() == '@' ? "UW" : "CG") ? id : std::string_view{};
-}
-
 }  // namespace
 
 bool looks_like_id(std::string_view text, std::string_view kinds) {
@@ -104,30 +103,6 @@ bool looks_like_id(std::string_view text, std::string_view kinds) {
          kinds.find(text.front()) != std::string_view::npos &&
          std::any_of(text.begin(), text.end(), is_digit) &&
          std::all_of(text.begin(), text.end(), [](char c) { return is_upper(c) || is_digit(c); });
-}
-
-void append_shown(std::string& out, std::string_view plain, std::size_t chars_max) {
-  constexpr std::string_view kSigils = "@#";
-  // Nearly all texts: two searches for an octet, where one for either would go octet by octet.
-  if (plain.find('@') == plain.npos && plain.find('#') == plain.npos) {
-    return append_escaped_cut(out, plain, chars_max);
-  }
-  std::string escaped;
-  append_escaped_cut(escaped, plain, chars_max);
-  std::string_view rest = escaped;
-  for (std::size_t shown = 0, at = 0; (at = rest.find_first_of(kSigils, at)) != rest.npos;) {
-    const bool begins = at == 0 || !in_word(rest[at - 1]);
-    const std::string_view id = begins ? id_at(rest.substr(at)) : std::string_view{};
-    if (id.empty()) {
-      ++at;
-      continue;
-    }
-    out.append(rest.substr(0, at)).append("<").append(rest.substr(at, 1 + id.size())).append(">");
-    rest.remove_prefix(at + 1 + id.size());
-    at = 0;
-    if (++shown == kIdsShownMax) break;
-  }
-  out += rest;
 }
 
 void append_escaped(std::string& out, std::string_view plain) {
@@ -151,7 +126,7 @@ std::string escape(std::string_view plain) {
 }
 
 void append_escaped_cut(std::string& out, std::string_view plain, std::size_t chars_max) {
-  // Short enough even if every octet were an entity of five: most texts are.
+  // Short enough even if every byte were an entity of five: most texts are.
   if (plain.size() * 5 <= chars_max) return append_escaped(out, plain);
   std::size_t used = 0;
   std::size_t end_with_ellipsis = 0;  // How much of `plain` fits with an ellipsis behind it.
@@ -160,7 +135,7 @@ void append_escaped_cut(std::string& out, std::string_view plain, std::size_t ch
     used += wire_chars(plain.substr(at));
     if (used > chars_max) {
       append_escaped(out, plain.substr(0, end_with_ellipsis));
-      out += kEllipsis;
+      out += "…";
       return;
     }
     at += first_code_point(plain.substr(at)).bytes;

@@ -79,7 +79,7 @@ void removed_for_good() {
   };
   edit(document, [](crdt::Edit& change) {
     const crdt::WallTime until = node::cli::kChannelNow + std::chrono::seconds(1);
-    CHECK(slack::incident::purge_tasks(change, until) == 1'000);
+    CHECK(slack::incident::purge_incident(change, until) == 1'000);
   });
   crdt::Document live;
   edit(live, [](crdt::Edit& change) { change.write(slack::incident::kNumberPath, "1"); });

@@ -1,6 +1,8 @@
-// Slack's text format, and the grammar behind the command.
+// Slack's text format, and the markup that is stored.
 #include "slack/outbound/mrkdwn.h"
-#include "slack/incident/grammar/grammar.h"
+
+#include "slack/outbound/markup.h"
+#include "slack/text/utf8.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(mrkdwn) {
@@ -12,11 +14,12 @@ FUZZ_TARGET(mrkdwn) {
   slack::append_escaped_cut(cut, bytes, room);
   CHECK(cut.find_first_of("<>") == std::string::npos);
 
-  using namespace slack::incident;
-  const Command command = parse(bytes, StatusSet::standard());
-  // Slack writes '<' around what it knows and nowhere else. Behind what it never writes, such as
-  // "!x<>", hide words that would mean something if they were typed.
-  const bool foreign = bytes.find('<') != crdt::BytesView::npos;
-  if (foreign || std::holds_alternative<Ask>(command)) return;
-  CHECK(parse(to_text(command), StatusSet::standard()) == command);
+  const std::string markup = slack::to_markup(bytes);
+  CHECK(slack::to_markup(markup) == markup);
+  const std::string shorter = slack::shorten(markup, room, 2 * room);
+  CHECK(slack::to_markup(shorter) == shorter);
+  CHECK(slack::shown_length(shorter) <= room && slack::utf8_length(shorter) <= 2 * room);
+  const std::string edited = slack::markup_from_plain(plain, markup);
+  CHECK(slack::to_markup(edited) == edited);
+  CHECK(slack::to_markdown(markup, {}).find('\n') == std::string::npos);
 }

@@ -1,10 +1,14 @@
 #include "slack/incident/board/board.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "crdt/types/handled_set.h"
 #include "slack/inbound/signature.h"
+#include "slack/incident/model/incident.h"
+#include "slack/incident/model/notice_record.h"
 #include "slack/incident/view/board.h"
+#include "slack/text/json_reader.h"
 
 namespace slack::incident {
 namespace {
@@ -21,25 +25,52 @@ crdt::WallTime last_request_time(const crdt::Document& tasks) {
 std::string missing_scope(const BoardStep& step, const ApiOutcome& outcome) {
   if (outcome.verdict != ApiVerdict::kMissingScope) return {};
   if (!outcome.scope.empty()) return outcome.scope;
+  if (step.kind == StepKind::kJoin) return "channels:join";
   if (step.kind == StepKind::kLookUp) return "channels:history,groups:history";
   return step.method().starts_with("pins.") ? "pins:write" : "chat:write";
 }
 
+// Among equal timestamps, such as those of new tasks, the later dot decides.
+std::string latest_author(const crdt::Document& document) {
+  const crdt::Leaf* latest = nullptr;
+  const std::vector<crdt::Leaf> leaves = document.leaves();
+  for (const crdt::Leaf& leaf : leaves) {
+    if (leaf.stamp.author.empty()) continue;
+    if (latest == nullptr || leaf.rank >= latest->rank) latest = &leaf;
+  }
+  return latest == nullptr ? "" : latest->stamp.author;
+}
+
+void clear_absence(FeatureContext& context, const ChannelId& id) {
+  context.update(id.notice_key(), context.slack_time(), [](crdt::Edit& edit) {
+    if (!edit.document().at(kAbsentPath).empty()) edit.remove(kAbsentPath);
+  });
+}
+
 }  // namespace
 
-std::optional<BoardState> ChannelBoard::read(FeatureContext& context) const {
-  const auto version = context.version(id_.tasks_key());
+void record_invitation(FeatureContext& context, const ChannelId& id) {
+  context.update(id.board_key(), context.slack_time(), note_invited);
+  clear_absence(context, id);
+}
+
+std::optional<BoardState> ChannelBoard::read(FeatureContext& context) {
+  const auto version = context.version(id_.incident_key());
   const auto document = context.document(id_.board_key());
   if (!version || !document) return std::nullopt;
   BoardState state{read_board_record(**document),
                    {*version, context.cluster().partitioned(), true, context.slack_time()}};
-  if (!state.record.posted.empty()) return state;
-  const auto tasks = context.document(id_.tasks_key());
+  const auto tasks = context.document(id_.incident_key());
   if (!tasks) return std::nullopt;
-  const bool recent = last_request_time(**tasks) > state.goal.now - kRecent;
-  const bool direct_message = id_.channel.starts_with('D');
-  state.goal.wants_board =
-      !direct_message && !(*tasks)->cores().empty() && (recent || !state.record.retired.empty());
+  const Incident incident = read_incident(**tasks, id_);
+  address_ = incident.channel.value_or(id_);
+  state.goal.obsolete = incident.merged_into.has_value();
+  if (!state.record.posted.empty()) return state;
+  const bool recent =
+      std::max(last_request_time(**tasks), state.record.invited) > state.goal.now - kRecent;
+  state.goal.wants_board = incident.channel && !incident.direct && !state.goal.obsolete &&
+                           (incident.declared || !(*tasks)->cores().empty()) &&
+                           (recent || !state.record.retired.empty());
   return state;
 }
 
@@ -59,15 +90,17 @@ std::optional<std::string> ChannelBoard::prepare(FeatureContext& context, const 
     case StepKind::kPost:
     case StepKind::kDraw:
       return prepare_drawing(context, record, call);
+    case StepKind::kJoin:
+      return json_text({{"channel", address_.channel}});
     case StepKind::kDelete:
-      return delete_arguments(id_.channel, what);
+      return delete_arguments(address_.channel, what);
     case StepKind::kPin:
     case StepKind::kUnpin:
-      return pin_arguments(id_.channel, what);
+      return pin_arguments(address_.channel, what);
     case StepKind::kLookUp:
       if (std::exchange(searched_intent_, what) != what) history_cursor_.clear();
       // The request's timestamp may have been ahead of Slack's clock by kSignatureAgeMax.
-      return history_arguments(id_.channel, record.intents.at(what) - kSignatureAgeMax,
+      return history_arguments(address_.channel, record.intents.at(what) - kSignatureAgeMax,
                                history_cursor_);
     case StepKind::kInvalidate:
       context.update(id_.board_key(), context.slack_time(), [&](crdt::Edit& edit) {
@@ -80,12 +113,12 @@ std::optional<std::string> ChannelBoard::prepare(FeatureContext& context, const 
 
 std::optional<std::string> ChannelBoard::prepare_drawing(FeatureContext& context,
                                                          const BoardRecord& record, Call& call) {
-  const auto tasks = context.document(id_.tasks_key());
+  const auto tasks = context.document(id_.incident_key());
   if (!tasks) return std::nullopt;
   const ClusterView cluster = context.cluster();
   const crdt::WallTime now = context.slack_time();
   const DrawnBoard drawn =
-      draw_board(**tasks, StatusSet::standard(), {cluster.peers, cluster.reachable, now});
+      draw_board(**tasks, id_, settings_.get(context), {cluster.peers, cluster.reachable, now});
   call.shown = {call.shown.version, drawn.hash, cluster.partitioned(), call.step.what};
   call.id = to_string(context.unique_id());
   const std::string key = id_.board_key();
@@ -94,7 +127,7 @@ std::optional<std::string> ChannelBoard::prepare_drawing(FeatureContext& context
     // A search for the post starts at this time. Either clock may be fast, so take the earlier.
     const crdt::WallTime since = std::min(now, last_request_time(**tasks));
     if (!context.update(key, since, [&](auto& edit) { note_intent(edit, call.id); })) return {};
-    return post_arguments(id_.channel, drawn.text, call.id);
+    return post_arguments(address_.channel, drawn.text, call.id);
   }
   const auto& before = record.shown;
   if (before && before->hash == drawn.hash && before->ts == call.step.what &&
@@ -103,7 +136,7 @@ std::optional<std::string> ChannelBoard::prepare_drawing(FeatureContext& context
     return std::nullopt;
   }
   if (!context.update(key, now, [&](auto& edit) { note_updating(edit, call.id); })) return {};
-  return update_arguments(id_.channel, call.step.what, drawn.text);
+  return update_arguments(address_.channel, call.step.what, drawn.text);
 }
 
 std::string_view ChannelBoard::finish(FeatureContext& context, const ApiOutcome& outcome) {
@@ -111,6 +144,9 @@ std::string_view ChannelBoard::finish(FeatureContext& context, const ApiOutcome&
   const bool done = outcome.verdict == ApiVerdict::kDone;
   const bool posts = call.step.kind == StepKind::kPost;
   if (done && posts && posted_ts(outcome.body).empty()) return call.step.method();
+  if (call.step.kind == StepKind::kJoin && outcome.transient()) return call.step.method();
+  if (!done) report_absence(context, call.step, outcome);
+  if (done && (posts || call.step.kind == StepKind::kJoin)) clear_absence(context, id_);
   context.update(id_.board_key(), context.slack_time(), [&](crdt::Edit& edit) {
     // An id that stays in the record leads to a kLookUp or kInvalidate step.
     const bool known = outcome.verdict != ApiVerdict::kUnknown;
@@ -122,10 +158,26 @@ std::string_view ChannelBoard::finish(FeatureContext& context, const ApiOutcome&
   return call.step.method();
 }
 
+void ChannelBoard::report_absence(FeatureContext& context, const BoardStep& step,
+                                  const ApiOutcome& outcome) {
+  // Slack does not admit to an outsider that a private channel exists.
+  const bool shut_out = step.kind == StepKind::kJoin ? outcome.verdict != ApiVerdict::kNoAccess &&
+                                                           outcome.error != "is_archived"
+                                                     : outcome.error == "channel_not_found";
+  const auto tasks = context.document(id_.incident_key());
+  if (!shut_out || !tasks) return;
+  const std::string user = latest_author(**tasks);
+  context.update(id_.notice_key(), context.slack_time(), [&](crdt::Edit& edit) {
+    if (read_field(edit.document(), kAbsentPath).value() != user) edit.write(kAbsentPath, user);
+  });
+}
+
 void ChannelBoard::record_success(FeatureContext& context, crdt::Edit& edit, Call call,
                                   const std::string& body) {
   clear_failure(edit, call.step.method());
   switch (call.step.kind) {
+    case StepKind::kJoin:
+      return note_invited(edit);
     case StepKind::kPost:
       context.count("boards_posted");
       call.shown.ts = posted_ts(body);

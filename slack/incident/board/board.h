@@ -6,8 +6,9 @@
 #include <utility>
 
 #include "slack/feature/context.h"
-#include "slack/incident/board/channel_id.h"
 #include "slack/incident/board/steps.h"
+#include "slack/incident/model/channel_key.h"
+#include "slack/incident/settings/store.h"
 #include "slack/outbound/web_api.h"
 
 namespace slack::incident {
@@ -19,13 +20,17 @@ struct BoardState {
 
 class ChannelBoard {
  public:
-  explicit ChannelBoard(ChannelId id) : id_(std::move(id)) {}
+  ChannelBoard(const ChannelId& id, SettingsCache& settings)
+      : id_(id), address_(id), settings_(settings) {}
 
   // Returns nothing while one of the channel's documents is corrupt.
-  [[nodiscard]] std::optional<BoardState> read(FeatureContext& context) const;
+  [[nodiscard]] std::optional<BoardState> read(FeatureContext& context);
+
+  // Where the board is, as of the last read().
+  [[nodiscard]] const ChannelId& address() const { return address_; }
 
   [[nodiscard]] CallTarget target(const BoardStep& step) const {
-    return {id_.installation, step.method(), id_.channel};
+    return {address_.installation, step.method(), address_.channel};
   }
 
   // Starts a step. Returns false if it needed no call or its record could not be written.
@@ -56,11 +61,18 @@ class ChannelBoard {
   void record_history(crdt::Edit& edit, const std::string& intent, const std::string& body);
   void record_failure(FeatureContext& context, crdt::Edit& edit, const Call& call,
                       const ApiOutcome& outcome);
+  // Has the notice feature tell the latest author if the app cannot get into the channel.
+  void report_absence(FeatureContext& context, const BoardStep& step, const ApiOutcome& outcome);
 
   ChannelId id_;
+  ChannelId address_;
+  SettingsCache& settings_;
   std::optional<Call> call_;
   std::string searched_intent_;
   std::string history_cursor_;  // The next page of the search for searched_intent_.
 };
+
+// Records that the app has joined the incident's channel, which makes waiting work go ahead.
+void record_invitation(FeatureContext& context, const ChannelId& id);
 
 }  // namespace slack::incident

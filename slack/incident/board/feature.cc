@@ -25,7 +25,8 @@ constexpr std::chrono::minutes kRetryPenalty{10};
 constexpr std::size_t kRefusalsShownMax = 16;
 
 struct PendingChannel {
-  PendingChannel(const ChannelId& id, Instant now) : board(id), queued_at(now) {}
+  PendingChannel(const ChannelId& id, SettingsCache& settings, Instant now)
+      : board(id, settings), queued_at(now) {}
 
   ChannelBoard board;
   StepTimers timers;
@@ -54,9 +55,11 @@ class BoardFeature final : public Feature {
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = kBoardFeature,
+            .version = 2,
             .key_prefixes = {kChannelKeyPrefix, kBoardKeyPrefix},
             .initial_rows = 10'000,  // About a minute of changes in a busy cluster.
-            .bot_scopes = {"chat:write", "pins:write", "channels:history", "groups:history"},
+            .bot_scopes = {"chat:write", "pins:write", "channels:history", "groups:history",
+                           "channels:join"},
             .counters = {{"boards_posted", "Boards posted."},
                          {"boards_updated", "Board updates."},
                          {"boards_deleted", "Duplicate or replaced boards deleted."}},
@@ -69,13 +72,13 @@ class BoardFeature final : public Feature {
     if (!id) return true;
     if (channels_.size() >= channels_max_ && !channels_.contains(*id)) return false;
     const Instant now = context.now().steady;
-    PendingChannel& channel = channels_.try_emplace(*id, *id, now).first->second;
+    PendingChannel& channel = channels_.try_emplace(*id, *id, settings_, now).first->second;
     channel.row = row;
     if (key.starts_with(kChannelKeyPrefix)) {
       channel.timers.tasks_changed();
       // A queued call draws the newest state when its turn comes.
       for (const std::string_view method : {kUpdateMessage, kPostMessage}) {
-        if (schedule_.waits_in(*id, {id->installation, method})) return true;
+        if (schedule_.waits_in(*id, {channel.board.address().installation, method})) return true;
       }
     }
     if (!channel.board.calling()) examine_at(*id, now + kCoalesce);
@@ -108,14 +111,15 @@ class BoardFeature final : public Feature {
     Backlog backlog;
     for (const auto& [id, channel] : channels_) {
       if (channel.has_steps) ++backlog.waiting;
+      const ChannelId& address = channel.board.address();
       for (const BoardFailure& failure : channel.failures) {
         if (!failure.scope.empty()) backlog.missing_scopes.insert(failure.scope);
         if (classify_error(failure.error) == ApiVerdict::kNoAccess) {
-          backlog.refused[id.installation] = failure.error;
+          backlog.refused[address.installation] = failure.error;
         } else if (!failure.scope.empty()) {
-          backlog.refused.emplace(id.installation, failure.error);
+          backlog.refused.emplace(address.installation, failure.error);
         } else if (backlog.refused.size() < kRefusalsShownMax) {
-          backlog.refused.emplace(id.name(), failure.error);
+          backlog.refused.emplace(address.name(), failure.error);
         }
       }
     }
@@ -151,6 +155,7 @@ class BoardFeature final : public Feature {
     const BoardRecord& record = state->record;
     const std::vector<BoardStep> steps = pending_steps(record, state->goal);
     channel.timers.observe(now, steps);
+    channel.timers.observe_invitation(record.invited);
     channel.has_steps = !steps.empty();
     channel.failures.clear();
     for (const BoardStep& step : steps) {
@@ -183,7 +188,7 @@ class BoardFeature final : public Feature {
                          const BoardStep& step) {
     const Instant now = context.now().steady;
     const PendingChannel& channel = channels_.at(id);
-    const Lane lane{id.installation, step.method()};
+    const Lane lane{channel.board.address().installation, step.method()};
     Instant at = channel.timers.ready_at(step);
     if (at <= now && opens_at(context, lane) > now) {
       const bool refused = record.failures.contains(lane.method);
@@ -207,6 +212,7 @@ class BoardFeature final : public Feature {
   }
 
   std::size_t channels_max_;
+  SettingsCache settings_;
   // Invariant: each channel is either in schedule_ or waiting for a response.
   std::map<ChannelId, PendingChannel> channels_;
   Schedule<ChannelId> schedule_;

@@ -22,6 +22,7 @@ const crdt::AddWinsSet kToUnpin("b/unpin");
 const crdt::AddWinsSet kFailed("b/failed");
 const crdt::MvRegister kShown("b/shown");
 const crdt::MvRegister kPinned("b/pinned");
+const crdt::MvRegister kInvited("b/invited");
 
 // Skips paths that are not in canonical form, because remove() could never remove them.
 std::vector<std::string> ids_in(const crdt::AddWinsSet& set, const crdt::Document& document) {
@@ -94,6 +95,7 @@ BoardRecord read_board_record(const crdt::Document& document) {
   if (shown.size() == 1) record.shown = decode_shown(shown.front()->value);
   const crdt::Leaf* pinned = kPinned.winner(document);
   if (pinned != nullptr) record.pinned = pinned->value;
+  if (const crdt::Leaf* invited = kInvited.winner(document)) record.invited = written_at(*invited);
   return record;
 }
 
@@ -119,6 +121,13 @@ void note_unpinned(crdt::Edit& edit, std::string_view ts) {
   kToUnpin.remove(edit, ts);
   const crdt::Leaf* pinned = kPinned.winner(edit.document());
   if (pinned != nullptr && pinned->value == ts) kPinned.clear(edit);
+}
+
+void note_invited(crdt::Edit& edit) {
+  kInvited.write(edit, "");
+  for (const auto method : {kPostMessage, kUpdateMessage, kAddPin, kJoinChannel}) {
+    clear_failure(edit, method);
+  }
 }
 
 bool note_failure(crdt::Edit& edit, std::string_view method, const BoardFailure& failure) {

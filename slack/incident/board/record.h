@@ -8,6 +8,7 @@
 //   b/unpin/<ts>       set: boards that could not be deleted and are to be unpinned
 //   b/shown            register: what the board shows
 //   b/pinned           register: the board that was pinned
+//   b/invited          register: rewritten whenever the app joins the channel
 //   b/failed/<method>  register: why the last call of the method failed
 //
 // All sets are add-wins. Release 0.1.0 uses posted, intent, shown and pinned, and ignores the rest.
@@ -57,6 +58,7 @@ struct BoardRecord {
   std::vector<std::string> to_unpin;
   std::optional<Shown> shown;  // Also empty if two peers drew the board concurrently.
   std::string pinned;
+  crdt::WallTime invited;  // When the app last joined the channel, or the epoch.
   std::map<std::string, BoardFailure, std::less<>> failures;  // By Web API method.
 };
 
@@ -75,6 +77,8 @@ void note_shown(crdt::Edit& edit, const Shown& shown);
 void note_pinned(crdt::Edit& edit, std::string_view ts);
 void note_to_unpin(crdt::Edit& edit, std::string_view ts);
 void note_unpinned(crdt::Edit& edit, std::string_view ts);
+// Also clears the failures of posts and updates, which may now succeed.
+void note_invited(crdt::Edit& edit);
 // Returns false, and writes nothing, if the same failure is already recorded.
 bool note_failure(crdt::Edit& edit, std::string_view method, const BoardFailure& failure);
 void clear_failure(crdt::Edit& edit, std::string_view method);

@@ -44,6 +44,10 @@ void StepTimers::failed(crdt::Instant now, std::string_view method, ApiVerdict v
                     : backoff(retry.failures, kRetryDelayMax);
 }
 
+void StepTimers::observe_invitation(crdt::WallTime invited) {
+  if (std::exchange(invited_, invited) != invited) retries_.clear();
+}
+
 void StepTimers::tasks_changed() {
   for (auto& [method, retry] : retries_) {
     if (method == kPostMessage || method == kUpdateMessage) {

@@ -27,6 +27,8 @@ class StepTimers {
   void succeeded(std::string_view method) { retries_.erase(method); }
   // Shortens the backoff of posts and updates, because a user is waiting for them.
   void tasks_changed();
+  // Ends all backoff if the app has joined the channel since the last call.
+  void observe_invitation(crdt::WallTime invited);
 
  private:
   struct Retry {
@@ -37,6 +39,7 @@ class StepTimers {
 
   std::map<std::string_view, Retry> retries_;        // By Web API method.
   std::map<std::string, crdt::Instant> lost_since_;  // By call id.
+  crdt::WallTime invited_;
 };
 
 }  // namespace slack::incident

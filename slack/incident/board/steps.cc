@@ -18,12 +18,26 @@ bool is_abandoned(const BoardStep& step, const BoardRecord& record, const BoardG
   return found->second.error == "is_archived" || found->second.since < goal.now - kRetryFor;
 }
 
+// Joining is tried once per change, and not again right after it has succeeded.
+bool should_join(const BoardRecord& record, const BoardGoal& goal) {
+  const auto is_outside = [&](std::string_view method) {
+    const auto found = record.failures.find(method);
+    return found != record.failures.end() && found->second.error == "not_in_channel";
+  };
+  const auto refused = record.failures.find(kJoinChannel);
+  return (is_outside(kPostMessage) || is_outside(kUpdateMessage)) &&
+         (refused == record.failures.end() || refused->second.version != goal.version) &&
+         record.invited < goal.now - std::chrono::minutes(1);
+}
+
 }  // namespace
 
 std::string_view BoardStep::method() const {
   switch (kind) {
     case Kind::kLookUp:
       return kReadHistory;
+    case Kind::kJoin:
+      return kJoinChannel;
     case Kind::kPost:
       return kPostMessage;
     case Kind::kDelete:
@@ -46,18 +60,20 @@ std::vector<BoardStep> pending_steps(const BoardRecord& record, const BoardGoal&
   for (const std::string& id : record.updating) steps.push_back({Kind::kInvalidate, id});
   const bool lacks_board = record.posted.empty() && goal.wants_board;
   if (lacks_board && record.intents.empty()) steps.push_back({Kind::kPost});
-  if (record.posted.size() > 1) steps.push_back({Kind::kDelete, record.posted.back()});
+  if (record.posted.size() > (goal.obsolete ? 0U : 1U))
+    steps.push_back({Kind::kDelete, record.posted.back()});
   // A retired board stays until its replacement is there.
   if (!lacks_board && !record.retired.empty()) {
     steps.push_back({Kind::kDelete, record.retired.back()});
   }
   if (!record.to_unpin.empty()) steps.push_back({Kind::kUnpin, record.to_unpin.back()});
-  if (!record.posted.empty()) {
+  if (!record.posted.empty() && !goal.obsolete) {
     const std::string& board = record.posted.front();
     if (!is_current(record, goal)) steps.push_back({Kind::kDraw, board});
     if (record.pinned != board) steps.push_back({Kind::kPin, board});
   }
   std::erase_if(steps, [&](const BoardStep& step) { return is_abandoned(step, record, goal); });
+  if (!steps.empty() && should_join(record, goal)) steps.insert(steps.begin(), {Kind::kJoin});
   return steps;
 }
 

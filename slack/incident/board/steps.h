@@ -24,6 +24,7 @@ struct BoardStep {
   enum class Kind {
     kLookUp,      // Search the channel's history for the post with the intent `what`.
     kInvalidate,  // Redraw, because the unanswered update `what` may have overwritten a later one.
+    kJoin,
     kPost,
     kDelete,  // For this and the following kinds, `what` is the board's ts.
     kUnpin,
@@ -49,6 +50,7 @@ struct BoardGoal {
   bool partitioned = false;
   bool wants_board = true;  // Whether to post a board if the channel has none.
   crdt::WallTime now{};
+  bool obsolete = false;  // The incident has been merged into another, which has its own board.
 };
 
 // Returns the steps in order of preference. Call it again after each step.

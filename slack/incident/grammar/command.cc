@@ -1,89 +1,70 @@
 #include "slack/incident/grammar/command.h"
 
-#include "crdt/base/check.h"
-#include "slack/outbound/mrkdwn.h"
+#include <algorithm>
+
+#include "slack/incident/grammar/severity.h"
+#include "slack/incident/grammar/verbs.h"
+#include "slack/text/ascii.h"
 
 namespace slack::incident {
 namespace {
 
-std::string user_text(const std::string& user) {
-  if (user == kMe) return "@me";  // Never part of the text before it.
-  if (user.starts_with('@')) return user;
-  return user.starts_with('S') ? "<!subteam^" + user + '>' : "<@" + user + '>';
+constexpr std::size_t kRefDigitsMax = 9;  // The digits of kTaskNumberMax.
+constexpr std::size_t kRefIdCharsMax = 16;
+
+bool is_task_id_prefix(std::string_view text) {
+  const auto hex = [](char c) { return is_digit(c) || (c >= 'a' && c <= 'f'); };
+  return !text.empty() && text.size() <= kRefIdCharsMax &&
+         std::all_of(text.begin(), text.end(), hex);
 }
 
-void append_users(std::string& out, const std::vector<std::string>& users, std::string_view sign) {
-  for (const std::string& user : users) out.append(" ").append(sign).append(user_text(user));
-}
-
-struct Writer {
-  std::string operator()(const Board&) const { return {}; }
-
-  std::string operator()(const Add& add) const {
-    std::string out = "add " + escape(add.text);
-    append_users(out, add.users, "");
-    if (add.status) out += " !" + *add.status;
-    return out;
-  }
-
-  std::string operator()(const Update& update) const {
-    std::string out = to_text(update.task);
-    append_users(out, update.assign, "");
-    append_users(out, update.unassign, "-");
-    if (update.status) out += " !" + *update.status;
-    if (update.text) out += " : " + escape(*update.text);
-    return out;
-  }
-
-  std::string operator()(const List& list) const {
-    std::string out = "list";
-    if (list.scope == Scope::kAll) out += " all";
-    if (list.scope == Scope::kFinished) out += " finished";
-    if (list.scope == Scope::kMine) out += " mine";
-    append_users(out, list.users, "");
-    for (const std::string& status : list.statuses) out += " !" + status;
-    return out;
-  }
-
-  std::string operator()(const Finish& finish) const {
-    std::string out(name_of(finish.verb));
-    for (const TaskRef& task : finish.tasks) out += ' ' + to_text(task);
-    return out;
-  }
-
-  std::string operator()(const Help& help) const {
-    return help.topic.empty() ? "help" : "help " + help.topic;
-  }
-
-  std::string operator()(const Ask&) const { return {}; }
-};
-
-struct Namer {
-  std::string_view operator()(const Board&) const { return "board"; }
+struct VerbNamer {
   std::string_view operator()(const Add&) const { return "add"; }
   std::string_view operator()(const Update&) const { return "update"; }
+  std::string_view operator()(const TaskAction& command) const {
+    return grammar::name_of(command.action);
+  }
+  std::string_view operator()(const Note&) const { return "note"; }
+  std::string_view operator()(const RunPlaybook&) const { return "playbook"; }
+  std::string_view operator()(const Undo&) const { return "undo"; }
+  std::string_view operator()(const Declare&) const { return "declare"; }
+  std::string_view operator()(const ReopenIncident&) const { return "reopen"; }
+  std::string_view operator()(const SetRole&) const { return "role"; }
+  std::string_view operator()(const Snooze&) const { return "snooze"; }
   std::string_view operator()(const List&) const { return "list"; }
-  std::string_view operator()(const Finish& finish) const { return name_of(finish.verb); }
+  std::string_view operator()(const ShowTask&) const { return "show"; }
+  std::string_view operator()(const OpenForm&) const { return "form"; }
+  std::string_view operator()(const Export&) const { return "export"; }
   std::string_view operator()(const Help&) const { return "help"; }
   std::string_view operator()(const Ask&) const { return "ask"; }
+
+  std::string_view operator()(const ShowTimeline& command) const {
+    return command.task ? "history" : "timeline";
+  }
+
+  std::string_view operator()(const SetIncident& command) const {
+    if (command.phase == kResolved) return "resolve";
+    if (command.phase || command.update) return "status";
+    if (command.severity) return "sev";
+    return command.lead ? "lead" : "title";
+  }
+
+  std::string_view operator()(const Show& command) const {
+    if (command.report == Report::kPlaybooks) return "playbooks";
+    if (command.report == Report::kSettings) return "settings";
+    return command.report == Report::kHealth ? "health" : "board";
+  }
 };
 
 }  // namespace
 
-std::string_view name_of(FinishVerb verb) {
-  switch (verb) {
-    case FinishVerb::kDone:
-      return "done";
-    case FinishVerb::kReopen:
-      return "reopen";
-    case FinishVerb::kCancel:
-      return "cancel";
-    case FinishVerb::kTake:
-      return "take";
-    case FinishVerb::kDrop:
-      return "drop";
-  }
-  CHECK(false);
+std::span<const Severity> standard_severities() {
+  static const std::vector<Severity> kLevels{
+      {"1", "SEV1", "Critical: an outage or data loss that affects most users"},
+      {"2", "SEV2", "Major: an important function is broken for many users"},
+      {"3", "SEV3", "Minor: limited impact, or a workaround exists"},
+      {"4", "SEV4", "Low: no impact on users yet"}};
+  return kLevels;
 }
 
 std::string to_text(const TaskRef& task) {
@@ -93,8 +74,29 @@ std::string to_text(const TaskRef& task) {
   return out;
 }
 
-std::string_view verb_of(const Command& command) { return std::visit(Namer{}, command); }
+std::optional<TaskRef> parse_ref(std::string_view word) {
+  if (word.starts_with('#')) word.remove_prefix(1);
+  if (word.empty() || !is_digit(word.front())) return std::nullopt;
+  TaskRef ref;
+  if (const std::size_t dash = word.find('-'); dash != std::string_view::npos) {
+    ref.id = to_lower(word.substr(dash + 1));
+    word = word.substr(0, dash);
+    // Without a letter, as in "7-10", the word is a range.
+    if (!is_task_id_prefix(ref.id) || !is_letter(word.back())) return std::nullopt;
+  }
+  if (is_letter(word.back())) {
+    ref.letter = to_lower(word.back());
+    word.remove_suffix(1);
+  }
+  if (word.size() > kRefDigitsMax) return std::nullopt;
+  for (const char c : word) {
+    if (!is_digit(c)) return std::nullopt;
+    ref.number = ref.number * 10 + static_cast<std::uint32_t>(c - '0');
+  }
+  if (ref.number == 0) return std::nullopt;
+  return ref;
+}
 
-std::string to_text(const Command& command) { return std::visit(Writer{}, command); }
+std::string_view verb_of(const Command& command) { return std::visit(VerbNamer{}, command); }
 
 }  // namespace slack::incident

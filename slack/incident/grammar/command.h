@@ -1,16 +1,14 @@
-// Command: what somebody asked for with `/ir`, once its words are understood.
+// The commands that users can give, after parsing.
 //
-// Shape    one struct for each form of the grammar, and Ask for what is not clear enough to act on.
-//          Statuses are stored names; users are keys:
-//            "U1..", "W1.."  a person            "S1.."  a user group
-//            "@name"         a name that Slack did not turn into a mention: nobody, unless it is
-//                            the author's own or the task has it since long
-//            "me"            whoever asks, typed as "me" or "@me"
-//          Texts are plain text (slack/outbound/mrkdwn.h).
-// Laws     parse(to_text(command)) == command for every command that parse makes of what Slack
-//          writes, Ask apart: tests/slack/incident/grammar/grammar_test.cc.
+// A *text* is markup (slack/outbound/markup.h). A *status* is its stored name. A *user* is one of:
+//
+//   "U1", "W1"  a person
+//   "S1"        a user group
+//   "@name"     a name that Slack did not turn into a mention
+//   "me"        the sender
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -21,116 +19,219 @@
 
 namespace slack::incident {
 
-// Slack's own limit for one section of text. A task is a line, not an essay.
+// Of a text as users read it. This is Slack's limit for one section.
 inline constexpr std::size_t kTextCharsMax = 3000;
+// Of a text's markup, including link targets. It must fit into one stored field.
+inline constexpr std::size_t kMarkupBytesMax = 16'000;
+inline constexpr std::size_t kTitleCharsMax = 150;
+inline constexpr std::size_t kRoleCharsMax = 32;
 // Nine digits cannot overflow, and no channel gets there.
 inline constexpr std::uint32_t kTaskNumberMax = 999'999'999;
-inline constexpr std::size_t kRefsMax = 20;   // An incident has 12 to 24 tasks.
-inline constexpr std::size_t kUsersMax = 20;  // More belong into a user group.
+inline constexpr std::size_t kRefsMax = 20;      // An incident has 12 to 24 tasks.
+inline constexpr std::size_t kUsersMax = 20;     // More belong in a user group.
+inline constexpr std::size_t kCommandsMax = 20;  // Lines in one message.
+inline constexpr std::chrono::hours kSnoozeMax{24 * 7};
 
 inline constexpr std::string_view kMe = "me";
 
-// "3", "7b" or "7b-3f2a". The letter is lower case; 0 where none was given. Behind the dash stands
-// how the task's id begins, for tasks of one number that two peers of one letter made.
+// The phases of an incident, in their usual order.
+inline constexpr std::string_view kInvestigating = "investigating";
+inline constexpr std::string_view kResolved = "resolved";
+inline constexpr std::string_view kPhases[] = {kInvestigating, "identified", "monitoring",
+                                               kResolved};
+
+// "3", "7b" or "7b-3f2a".
 struct TaskRef {
   std::uint32_t number = 0;
-  char letter = 0;
-  std::string id;
+  char letter = 0;   // Lower case, or 0 if none was given.
+  std::string id{};  // The start of the task's id, if number and letter are not unique.
 
   auto operator<=>(const TaskRef&) const = default;
 };
 
-// The unfinished tasks.
-struct Board {
-  bool operator==(const Board&) const = default;
-};
+// --- Commands that change tasks ---
 
 struct Add {
   std::string text;
-  std::vector<std::string> users;
-  std::optional<std::string> status;
+  std::vector<std::string> users{};
+  std::optional<std::string> status{};
 
   bool operator==(const Add&) const = default;
 };
 
 struct Update {
-  TaskRef task;
-  std::optional<std::string> text;
-  std::vector<std::string> assign;
-  std::vector<std::string> unassign;
-  std::optional<std::string> status;
+  std::vector<TaskRef> tasks;  // Exactly one if `text` is set.
+  std::optional<std::string> text{};
+  std::vector<std::string> assign{};
+  std::vector<std::string> unassign{};
+  std::optional<std::string> status{};
+  bool reassign = false;  // Also unassigns everyone who is not in `assign`.
 
   bool operator==(const Update&) const = default;
 };
 
-enum class Scope { kUnfinished, kAll, kFinished, kMine };
+enum class Action { kDone, kReopen, kCancel, kTake, kDrop, kRemove, kRestore, kTop };
+
+struct TaskAction {
+  Action action = Action::kDone;
+  std::vector<TaskRef> tasks;
+
+  bool operator==(const TaskAction&) const = default;
+};
+
+// Adds a note to the timeline.
+struct Note {
+  std::optional<TaskRef> task;
+  std::string text;
+
+  bool operator==(const Note&) const = default;
+};
+
+struct RunPlaybook {
+  std::string name;  // In lower case. It may name no playbook.
+
+  bool operator==(const RunPlaybook&) const = default;
+};
+
+// Reverts the sender's latest change.
+struct Undo {
+  bool operator==(const Undo&) const = default;
+};
+
+// --- Commands that change the incident ---
+
+enum class Place { kHere, kNewChannel, kNewPrivateChannel };
+
+struct Declare {
+  std::string title{};
+  std::optional<std::string> severity{};  // Severity::name.
+  std::optional<std::string> lead{};
+  Place place = Place::kHere;
+
+  bool operator==(const Declare&) const = default;
+};
+
+// `title`, `sev`, `lead`, `status`, `update` and `resolve`.
+struct SetIncident {
+  std::optional<std::string> title{};
+  std::optional<std::string> severity{};
+  std::optional<std::string> lead{};    // Empty for nobody.
+  std::optional<std::string> phase{};   // One of kPhases.
+  std::optional<std::string> update{};  // The text of a status update.
+
+  bool operator==(const SetIncident&) const = default;
+};
+
+struct ReopenIncident {
+  bool operator==(const ReopenIncident&) const = default;
+};
+
+struct SetRole {
+  std::string role;  // Plain text in lower case. Never "lead".
+  std::string user;  // Empty for nobody.
+
+  bool operator==(const SetRole&) const = default;
+};
+
+// Pauses the incident's reminders. Zero resumes them.
+struct Snooze {
+  std::chrono::minutes duration{60};
+
+  bool operator==(const Snooze&) const = default;
+};
+
+// --- Commands that change nothing ---
+
+enum class Scope { kUnfinished, kAll, kFinished, kMine, kUnassigned, kRemoved };
 
 struct List {
   Scope scope = Scope::kUnfinished;
-  std::vector<std::string> users;
-  std::vector<std::string> statuses;
+  std::vector<std::string> users{};
+  std::vector<std::string> statuses{};
+  std::uint32_t page = 1;
 
   bool operator==(const List&) const = default;
 };
 
-// `close` is `done`.
-enum class FinishVerb { kDone, kReopen, kCancel, kTake, kDrop };
+struct ShowTask {
+  TaskRef task;
 
-struct Finish {
-  FinishVerb verb = FinishVerb::kDone;
-  std::vector<TaskRef> tasks;
+  bool operator==(const ShowTask&) const = default;
+};
 
-  bool operator==(const Finish&) const = default;
+// The incident's timeline, or the history of one task.
+struct ShowTimeline {
+  std::optional<TaskRef> task{};
+  std::uint32_t page = 1;  // Page 1 has the newest entries.
+
+  bool operator==(const ShowTimeline&) const = default;
+};
+
+enum class Report {
+  kOverview,  // The incident and its open tasks: the empty command, and `status`.
+  kPlaybooks,
+  kSettings,
+  kHealth,
+};
+
+struct Show {
+  Report report = Report::kOverview;
+
+  bool operator==(const Show&) const = default;
+};
+
+enum class FormKind { kAddTask, kEditTask, kDeclare, kUpdateIncident };
+
+// Opens a modal: `add`, `edit 3`, `declare` and `update` without further arguments.
+struct OpenForm {
+  FormKind kind = FormKind::kAddTask;
+  std::optional<TaskRef> task{};  // Of kEditTask.
+
+  bool operator==(const OpenForm&) const = default;
+};
+
+enum class ExportFormat { kMarkdown, kJson };
+
+struct Export {
+  ExportFormat format = ExportFormat::kMarkdown;
+
+  bool operator==(const Export&) const = default;
 };
 
 struct Help {
-  std::string topic;  // A verb, or empty.
+  std::string topic{};  // Empty, or one of help_topics() in slack/incident/grammar/help.h.
 
   bool operator==(const Help&) const = default;
 };
 
-// Why Muster asks instead of acting.
-enum class Doubt {
-  kNoText,
-  kNoReference,
-  kNoChange,  // A task number and nothing else.
-  kTooLong,
-  kTooMany,
-  kUnknownStatus,
-  kAmbiguousStatus,
-  kMisplacedStatus,  // In the middle of a text.
-  kTwoStatuses,
-  kNumberThenProse,
-  kNoTaskNumber,  // A number that no task can have.
-  kMeInProse,     // "call me": a text, or a task for oneself?
-  kVerbThenProse,
-  kTypo,
-  kUnknownUser,  // A name that Slack did not make a mention of.
-  kUnknownVerb,
-  kContradiction,  // The same user given and taken.
-  kUnknownTask,
-  kAmbiguousTask,
-  kStaleClick,  // A button that stood beside another status.
+// One reading of unclear input, offered as a button.
+struct Choice {
+  std::string label;    // Plain text of at most 75 characters.
+  std::string command;  // Input that parses without a further question.
+
+  bool operator==(const Choice&) const = default;
 };
 
+// The input is invalid or has several readings, so nothing is changed.
 struct Ask {
-  Doubt doubt = Doubt::kNoText;
-  std::string message;                   // Plain text, one or two sentences.
-  std::vector<std::string> suggestions;  // What to type behind the command's name, plain text.
-  std::optional<TaskRef> task = {};      // That they are about: without it they would fail.
+  std::string message;            // Markup: one or two sentences of at most 1,000 characters.
+  std::vector<Choice> choices{};  // At most five, the likeliest first.
 
   bool operator==(const Ask&) const = default;
 };
 
-using Command = std::variant<Board, Add, Update, List, Finish, Help, Ask>;
+using Command = std::variant<Show, Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare,
+                             SetIncident, ReopenIncident, SetRole, Snooze, List, ShowTask,
+                             ShowTimeline, OpenForm, Export, Help, Ask>;
 
-[[nodiscard]] std::string_view name_of(FinishVerb verb);
 [[nodiscard]] std::string to_text(const TaskRef& task);
+// Parses "3", "#3", "7b" or "7b-3f2a".
+[[nodiscard]] std::optional<TaskRef> parse_ref(std::string_view word);
 
-// The verb that timeline records and metrics use, such as "add" or "reopen".
+// The verb that timeline records and logs use, such as "add" or "reopen". A static string.
 [[nodiscard]] std::string_view verb_of(const Command& command);
 
-// What one types behind the command's name to get `command`, on the wire. An Ask gives nothing.
+// Returns input that parses to `command`. REQUIRES a command other than Ask.
 [[nodiscard]] std::string to_text(const Command& command);
 
 }  // namespace slack::incident

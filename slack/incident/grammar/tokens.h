@@ -1,45 +1,40 @@
-// Tokens: the words of a command, before anybody knows what they mean.
-//
-// Shape    words are separated by white space and control characters. "<...>" is one word, spaces
-//          in its label included. Words from one that opens a double quote, straight or curly, to
-//          the next that closes one are literal: nothing in them is a user or a status. Quotes that
-//          are never closed are characters like any other.
-// Laws     every token is a view into the tokenized text, in order.
+// Splits markup into tokens. A token has a normalized key for matching, and keeps its place in the
+// input, so that descriptions can be cut out as they were typed.
 #pragma once
 
-#include <cstddef>
-#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "slack/incident/grammar/command.h"
+namespace slack::incident::grammar {
 
-namespace slack::incident {
-
-struct Token {
-  std::string_view raw;
-  bool literal = false;
+enum class Kind {
+  kWord,         // Key: case-folded, without formatting or surrounding punctuation.
+  kFlag,         // "--new", "-h" or "—new". Key: the name.
+  kUser,         // Key: the user, as command.h defines it.
+  kStatus,       // "!red". Key: the word after '!', which may name no status.
+  kEmoji,        // Key: the character, or the ":name:".
+  kColon,        // No key.
+  kDash,         // Dashes only. No key.
+  kPunctuation,  // Other punctuation, formatting, arrows or bullets. Key: "+", "?" or empty.
+  kText,         // Part of a quotation, a link or a channel mention. No key.
 };
 
-// A command has at most 8,000 characters; this many words are parsed, the rest is one last word.
-inline constexpr std::size_t kTokensMax = 4000;
+struct Token {
+  Kind kind = Kind::kWord;
+  std::string_view raw;
+  std::string key{};
+  bool starts_word = true;  // False for the second token of "3!done".
+  bool literal = false;     // Inside quotes or a code span.
+};
 
-[[nodiscard]] std::vector<Token> tokenize(std::string_view text);
+using Tokens = std::span<const Token>;
 
-// "3", "#3", "7b", "7b-3f2a". Tasks count from 1 to kTaskNumberMax.
-[[nodiscard]] std::optional<TaskRef> parse_ref(std::string_view word);
+// The tokens are views into `markup`, in order. Words of invisible characters have no token.
+[[nodiscard]] std::vector<Token> tokenize(std::string_view markup);
 
-// Whether the word is all number: a task's, or "-1", "0", "3,4", "1.5". An address has more dots.
-[[nodiscard]] bool is_number(std::string_view word);
+// The input from the first token to the last, as typed.
+[[nodiscard]] std::string_view text_of(Tokens tokens);
 
-// A user's key (command.h): a mention, "me", or "@name". One comma behind it is forgiven.
-// "@here", "@channel" and "@everyone" are nobody's names.
-[[nodiscard]] std::optional<std::string> parse_user(std::string_view word);
-
-// What follows '!' in a word that could be meant as a status: a letter, then letters, digits, '-',
-// '_'.
-// "!", "!!" and "!=" are just text.
-[[nodiscard]] std::optional<std::string_view> parse_status(std::string_view word);
-
-}  // namespace slack::incident
+}  // namespace slack::incident::grammar

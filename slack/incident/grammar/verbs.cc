@@ -1,173 +1,164 @@
 #include "slack/incident/grammar/verbs.h"
 
 #include <algorithm>
-#include <array>
-#include <utility>
+#include <map>
 
 #include "crdt/base/check.h"
-#include "slack/text/ascii.h"
+#include "slack/incident/grammar/words.h"
 
-namespace slack::incident {
+namespace slack::incident::grammar {
 namespace {
 
-constexpr std::array<std::pair<std::string_view, Verb>, 15> kVerbs{
-    {{"add", Verb::kAdd},
-     {"+", Verb::kAdd},
-     {"list", Verb::kList},
-     {"ls", Verb::kList},
-     {"done", Verb::kDone},
-     {"close", Verb::kDone},
-     {"reopen", Verb::kReopen},
-     {"cancel", Verb::kCancel},
-     {"take", Verb::kTake},
-     {"drop", Verb::kDrop},
-     {"help", Verb::kHelp},
-     {"?", Verb::kHelp},
-     {"-h", Verb::kHelp},
-     {"--help", Verb::kHelp},
-     {"—help", Verb::kHelp}}};  // As phones write two hyphens.
+constexpr Verb kVerbTable[] = {
+    {Section::kTasks, Shape::kDescription, "add +", "", "add TEXT [@user] [!status]",
+     "Add a task. The word `add` is optional.",
+     "With `add`, the text always becomes a task, even if it looks like a command. Each line is "
+     "one task. `add` alone opens a form."},
+    {Section::kTasks, Shape::kFilter, "list ls", "show view board", "list [FILTER] [page N]",
+     "List unfinished tasks, or those that match a filter.",
+     "The filters are `all`, `open`, `finished`, `mine`, `unassigned`, `removed`, users and "
+     "statuses. The word `list` is optional: `mine !red`."},
+    {Section::kTasks, Shape::kShow, "show", "view list ls info details", "3;show 3",
+     "Show one task in full."},
+    {Section::kTasks, Shape::kChange, "set", "mark make move change status", "3 !red @ann -@bob",
+     "Set a task's status, assign Ann and unassign Bob.",
+     "Any one part is enough. Several tasks can change at once: `1-3 !green`."},
+    {Section::kTasks, Shape::kEdit, "edit", "update rename reword", "3: TEXT;edit 3",
+     "Replace a task's text, or edit the task in a form."},
+    {Section::kTasks, Shape::kAction, "done close resolve",
+     "closed resolved finish finished complete completed fixed did", "done 3", "Finish tasks.",
+     "One command can name several tasks: `done 1 2 5-7`.", Action::kDone},
+    {Section::kTasks, Shape::kAction, "cancel", "canceled cancelled skip wontfix", "cancel 3",
+     "Finish tasks that are no longer needed.", "", Action::kCancel},
+    {Section::kTasks, Shape::kAction, "reopen", "re-open reopened open undone", "reopen 3",
+     "Reopen finished tasks.", "", Action::kReopen},
+    {Section::kTasks, Shape::kAction, "take", "takes taking took claim grab own owns working",
+     "take 3", "Assign tasks to yourself.", "", Action::kTake},
+    {Section::kTasks, Shape::kAction, "drop", "unclaim untake", "drop 3",
+     "Unassign yourself from tasks.", "", Action::kDrop},
+    {Section::kTasks, Shape::kAssign, "assign", "assigned give", "assign 3 @ann", "Add assignees."},
+    {Section::kTasks, Shape::kUnassign, "unassign", "unassigned", "unassign 3 @bob",
+     "Remove assignees."},
+    {Section::kTasks, Shape::kReassign, "reassign", "re-assign transfer", "reassign 3 @ann",
+     "Replace all assignees.", "`reassign 3 to nobody` leaves the task unassigned."},
+    {Section::kTasks, Shape::kAction, "remove delete", "rm del", "remove 3",
+     "Remove tasks from all lists.",
+     "`list removed` shows removed tasks, and `restore` brings them back.", Action::kRemove},
+    {Section::kTasks, Shape::kAction, "restore", "undelete", "restore 3",
+     "Bring back removed tasks.", "", Action::kRestore},
+    {Section::kTasks, Shape::kAction, "top", "prioritize", "top 3",
+     "Move tasks to the top of the list.", "", Action::kTop},
 
-constexpr std::array<std::string_view, 17> kReserved{
-    "remove", "restore", "undo",   "top",      "note",   "history", "declare", "sev",   "lead",
-    "role",   "resolve", "status", "timeline", "export", "stats",   "health",  "config"};
+    {Section::kIncident, Shape::kDeclaration, "declare", "",
+     "declare [--new] TITLE [sev N] [@lead]", "Declare an incident here, or in a new channel.",
+     "`--new` creates a public channel and `--private` a private one. You can also end with \"in a "
+     "new channel\". `declare` alone opens a form."},
+    {Section::kIncident, Shape::kPhase, "status", "phase", "status;status PHASE [TEXT]",
+     "Show the incident and its open tasks, or set its phase.",
+     "The phases are `investigating`, `identified`, `monitoring` and `resolved`. The text is "
+     "posted as a status update."},
+    {Section::kIncident, Shape::kStatusUpdate, "update", "", "update: TEXT",
+     "Post a status update.",
+     "The colon is required, because \"update the runbook\" is a task. `status: TEXT` does the "
+     "same, and `update` alone opens a form."},
+    {Section::kIncident, Shape::kSeverity, "sev severity", "", "sev N", "Set the severity."},
+    {Section::kIncident, Shape::kTitle, "title", "rename", "title: TEXT", "Set the title.",
+     "Without the colon, Muster asks whether you meant a title or a task."},
+    {Section::kIncident, Shape::kLead, "lead", "commander", "lead [@user]",
+     "Set the lead. The default is you.", "`lead none` leaves the incident without a lead."},
+    {Section::kIncident, Shape::kRole, "role", "", "role NAME [@user]",
+     "Give someone a role. The default is you.",
+     "`role comms none` clears the role. A name of several words needs a colon: `role customer "
+     "liaison: @ann`."},
+    {Section::kIncident, Shape::kNote, "note", "comment", "note [3] TEXT",
+     "Add a note to the timeline, or to a task.", "A note can have several lines."},
+    {Section::kIncident, Shape::kHistory, "timeline history", "", "timeline [page N];history 3",
+     "Show the timeline, or the history of a task.", "`timeline TEXT` adds a note."},
+    {Section::kIncident, Shape::kPlaybook, "playbook playbooks", "", "playbook NAME;playbooks",
+     "Add a playbook's tasks, or list the playbooks."},
+    {Section::kIncident, Shape::kDuration, "snooze", "unsnooze", "snooze [2h];snooze off",
+     "Pause or resume reminders.",
+     "The default is one hour. Durations look like `30m`, `2h` or `1d`, up to `7d`."},
+    {Section::kIncident, Shape::kResolution, "resolve", "", "resolve;resolve: TEXT",
+     "Resolve the incident.",
+     "A closing update needs the colon, because \"resolve DNS issue\" may be a task."},
+    {Section::kIncident, Shape::kReopen, "reopen", "re-open unresolve", "reopen",
+     "Reopen the resolved incident."},
+    {Section::kIncident, Shape::kFormat, "export", "", "export [json]",
+     "Export the postmortem as Markdown or JSON."},
 
-constexpr std::array<std::pair<std::string_view, std::string_view>, 11> kSynonyms{
-    {{"assign", ""},
-     {"set", ""},
-     {"update", ""},
-     {"delete", "cancel"},
-     {"rm", "cancel"},
-     {"finish", "done"},
-     {"complete", "done"},
-     {"finished", "done"},
-     {"claim", "take"},
-     {"release", "drop"},
-     {"open", "reopen"}}};
+    {Section::kOther, Shape::kUndo, "undo", "", "undo", "Revert your latest change."},
+    {Section::kOther, Shape::kSettings, "settings config", "", "settings", "Show the settings."},
+    {Section::kOther, Shape::kHealth, "health", "", "health",
+     "Show the state of the Muster cluster."},
+    {Section::kOther, Shape::kTopic, "help ?", "usage commands man info", "help [VERB]",
+     "Show help."},
 
-constexpr std::array<std::string_view, 3> kScopes{"all", "finished", "mine"};
+    {Section::kHidden, Shape::kPeriod, "stats", "statistics", "stats [30d]", ""}};
 
-// What people type elsewhere to see a list, or to learn how things work.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 16> kAlone{
-    {{"board", "list"},
-     {"show", "list"},
-     {"view", "list"},
-     {"task", "list"},
-     {"tasks", "list"},
-     {"todo", "list"},
-     {"todos", "list"},
-     {"open", "list"},
-     {"unfinished", "list"},
-     {"everything", "list all"},
-     {"my", "list mine"},
-     {"usage", "help"},
-     {"man", "help"},
-     {"commands", "help"},
-     {"info", "help"},
-     {"/?", "help"}}};
+// Decides most comparisons without reading the words.
+struct ShorterFirst {
+  bool operator()(std::string_view a, std::string_view b) const {
+    if (a.size() != b.size()) return a.size() < b.size();
+    return !a.empty() && (a[0] != b[0] ? a[0] < b[0] : a < b);
+  }
+};
 
-// English words one letter away from a verb that people begin tasks with.
-constexpr std::array<std::string_view, 32> kOrdinary{
-    "ads",  "aid",   "and",   "closed", "closer", "closet",  "crop", "dome",
-    "drip", "drops", "dose",  "gone",   "held",   "helps",   "last", "lift",
-    "lint", "lisp",  "lists", "lost",   "make",   "none",    "odd",  "old",
-    "one",  "prop",  "takes", "tape",   "taken",  "cancels", "wake", "lease"};
+using VerbIndex = std::map<std::string_view, std::vector<const Verb*>, ShorterFirst>;
 
-// What tasks say about whoever writes them.
-constexpr std::array<std::string_view, 40> kBeforeMe{
-    "about",  "add",  "after",  "alert", "and",   "ask",     "assign", "at",   "before", "behind",
-    "by",     "call", "cc",     "dm",    "email", "for",     "from",   "give", "help",   "inform",
-    "invite", "join", "let",    "like",  "mail",  "message", "notify", "of",   "on",     "or",
-    "page",   "ping", "remind", "send",  "show",  "tell",    "text",   "to",   "wake",   "with"};
-
-template <std::size_t size>
-bool holds(const std::array<std::string_view, size>& words, std::string_view word) {
-  return std::find(words.begin(), words.end(), word) != words.end();
-}
-
-// Whether one edit turns `a` into `b`: a letter left out, added, changed, or two neighbours
-// swapped.
-bool one_edit_apart(std::string_view a, std::string_view b) {
-  if (a.size() > b.size()) std::swap(a, b);
-  if (b.size() - a.size() > 1 || a == b) return false;
-  std::size_t same = 0;
-  while (same < a.size() && a[same] == b[same]) ++same;
-  a.remove_prefix(same);
-  b.remove_prefix(same);
-  if (a.size() < b.size()) return a == b.substr(1);
-  if (a.substr(1) == b.substr(1)) return true;
-  return a.size() >= 2 && a[0] == b[1] && a[1] == b[0] && a.substr(2) == b.substr(2);
+VerbIndex make_verb_index() {
+  VerbIndex index;
+  for (const auto list : {&Verb::names, &Verb::synonyms}) {
+    for (const Verb& verb : verbs()) {
+      for (const std::string_view word : split(verb.*list, ' ')) index[word].push_back(&verb);
+    }
+  }
+  return index;
 }
 
 }  // namespace
 
-std::optional<Verb> find_verb(std::string_view word) {
-  const std::string lower = to_lower(word);
-  for (const auto& [spelling, verb] : kVerbs) {
-    if (lower == spelling) return verb;
-  }
-  return std::nullopt;
+std::span<const Verb> verbs() { return kVerbTable; }
+
+std::span<const Verb* const> verbs_called(std::string_view word) {
+  static const VerbIndex kIndex = make_verb_index();
+  const auto found = kIndex.find(word);
+  if (found == kIndex.end()) return {};
+  return found->second;
 }
 
-bool is_reserved(std::string_view word) { return holds(kReserved, to_lower(word)); }
-
-Synonym synonym_of(std::string_view word) {
-  const std::string lower = to_lower(word);
-  for (const auto& [elsewhere, verb] : kSynonyms) {
-    if (lower == elsewhere) return {true, verb};
+std::vector<std::string_view> names_near(std::string_view word) {
+  static const std::vector<std::string_view> kNames = [] {
+    std::vector<std::string_view> names;
+    for (const Verb& verb : verbs()) {
+      for (const std::string_view name : split(verb.names, ' ')) {
+        if (name.size() > 1 && std::count(names.begin(), names.end(), name) == 0)
+          names.push_back(name);
+      }
+    }
+    return names;
+  }();
+  std::vector<std::string_view> near;
+  for (const std::string_view name : kNames) {
+    if (one_edit_apart(word, name)) near.push_back(name);
   }
-  return {};
+  return near;
 }
 
-std::string_view mistyped_verb(std::string_view word, bool alone) {
-  const std::string lower = to_lower(word);
-  const bool directory = word == "AD";  // Microsoft's, which people have incidents with.
-  if (!alone && (directory || holds(kOrdinary, lower))) return {};
-  // "is", "as" and "us" are one letter from "ls"; a letter is one from "+" and "?".
-  const std::size_t shortest = alone ? 2 : 3;
-  for (const auto& [spelling, unused] : kVerbs) {
-    const bool word_like = is_letter(spelling.front()) && spelling.size() >= shortest;
-    if (word_like && one_edit_apart(lower, spelling)) return spelling;
-  }
-  return {};
-}
-
-std::string meant_alone(std::string_view word) {
-  const std::string lower = to_lower(word);
-  for (const auto& [elsewhere, command] : kAlone) {
-    if (lower == elsewhere) return std::string(command);
-  }
-  for (const std::string_view scope : kScopes) {
-    if (one_edit_apart(lower, scope)) return "list " + std::string(scope);
-  }
-  return {};
-}
-
-bool is_nearly_reserved(std::string_view word) {
-  const std::string lower = to_lower(word);
-  return std::any_of(kReserved.begin(), kReserved.end(),
-                     [&](std::string_view reserved) { return one_edit_apart(lower, reserved); });
-}
-
-bool takes_object(std::string_view word) { return holds(kBeforeMe, to_lower(word)); }
-
-FinishVerb finish_verb(Verb verb) {
-  switch (verb) {
-    case Verb::kDone:
-      return FinishVerb::kDone;
-    case Verb::kReopen:
-      return FinishVerb::kReopen;
-    case Verb::kCancel:
-      return FinishVerb::kCancel;
-    case Verb::kTake:
-      return FinishVerb::kTake;
-    case Verb::kDrop:
-      return FinishVerb::kDrop;
-    case Verb::kAdd:
-    case Verb::kList:
-    case Verb::kHelp:
-      break;
+std::string_view name_of(Action action) {
+  for (const Verb& verb : verbs()) {
+    if (verb.shape == Shape::kAction && verb.action == action) return verb.name();
   }
   CHECK(false);
 }
 
-}  // namespace slack::incident
+std::vector<std::string_view> split(std::string_view list, char separator) {
+  std::vector<std::string_view> parts;
+  while (!list.empty()) {
+    parts.push_back(list.substr(0, list.find(separator)));
+    list.remove_prefix(std::min(parts.back().size() + 1, list.size()));
+  }
+  return parts;
+}
+
+}  // namespace slack::incident::grammar

@@ -1,46 +1,78 @@
-// Verbs: the words that begin a command, and the words that are mistaken for them.
+// The verb table. It drives parsing, the help pages and the manual.
 #pragma once
 
-#include <optional>
-#include <string>
+#include <span>
 #include <string_view>
+#include <vector>
 
 #include "slack/incident/grammar/command.h"
 
-namespace slack::incident {
+namespace slack::incident::grammar {
 
-enum class Verb { kAdd, kList, kDone, kReopen, kCancel, kTake, kDrop, kHelp };
-
-// By any of its spellings, in any case.
-[[nodiscard]] std::optional<Verb> find_verb(std::string_view word);
-
-// A word of the full grammar that this version does not act on. Taking it for the first word of a
-// task would give the same words two meanings, one before an upgrade and one after it.
-[[nodiscard]] bool is_reserved(std::string_view word);
-
-// What people call a verb elsewhere: "cancel" for "delete". Empty, and `known`, where a number
-// alone says it ("assign 3 @ann").
-struct Synonym {
-  bool known = false;
-  std::string_view verb;
+// The arguments that a verb takes. Each shape has one reader.
+enum class Shape {
+  // Task numbers, users and a status in any order. See task_phrase.h.
+  kAction,
+  kChange,
+  kShow,
+  kEdit,
+  kAssign,
+  kUnassign,
+  kReassign,
+  // Arguments that follow the verb. See readers.h.
+  kDescription,
+  kFilter,
+  kNote,
+  kHistory,
+  kDeclaration,
+  kSeverity,
+  kTitle,
+  kLead,
+  kRole,
+  kPhase,
+  kStatusUpdate,
+  kResolution,
+  kPlaybook,
+  kDuration,
+  kFormat,
+  kTopic,
+  kPeriod,
+  // No arguments.
+  kReopen,
+  kUndo,
+  kSettings,
+  kHealth,
 };
-[[nodiscard]] Synonym synonym_of(std::string_view word);
 
-// The verb that `word` misses by one letter (one left out, added, changed, or two swapped), or
-// nothing. `alone`: no prose follows. Ordinary words that happen to be that close ("lost", "make")
-// count as typos only when alone.
-[[nodiscard]] std::string_view mistyped_verb(std::string_view word, bool alone);
+enum class Section { kTasks, kIncident, kOther, kHidden };
 
-// What `word` means where no prose follows it: "list" for "tasks", "list mine" for "mien". Empty
-// where it is a word like any other.
-[[nodiscard]] std::string meant_alone(std::string_view word);
+struct Verb {
+  Section section;
+  Shape shape;
+  // Separated by spaces. The first is the verb's name and its help topic.
+  std::string_view names;
+  // Further names that are also common in prose. They count only before tasks that exist.
+  std::string_view synonyms;
+  std::string_view usage;  // Forms without the slash command, separated by ';'.
+  std::string_view summary;
+  std::string_view details{};
+  Action action = Action::kDone;  // Of a kAction verb.
 
-// Whether `word` misses a reserved one by a letter, as mistyped_verb() counts.
-[[nodiscard]] bool is_nearly_reserved(std::string_view word);
+  [[nodiscard]] std::string_view name() const { return names.substr(0, names.find(' ')); }
+  [[nodiscard]] bool takes_tasks() const { return shape <= Shape::kReassign; }
+};
 
-// Whether "me" behind `word` reads as its object: "call me", "for me".
-[[nodiscard]] bool takes_object(std::string_view word);
+[[nodiscard]] std::span<const Verb> verbs();
 
-[[nodiscard]] FinishVerb finish_verb(Verb verb);  // REQUIRES one of the five.
+// The verbs that have `word` as a name or synonym, those with it as a name first.
+[[nodiscard]] std::span<const Verb* const> verbs_called(std::string_view word);
 
-}  // namespace slack::incident
+// The verb names that `word` misses by one edit.
+[[nodiscard]] std::vector<std::string_view> names_near(std::string_view word);
+
+[[nodiscard]] std::string_view name_of(Action action);
+
+// Splits a list of the table at `separator`.
+[[nodiscard]] std::vector<std::string_view> split(std::string_view list, char separator);
+
+}  // namespace slack::incident::grammar

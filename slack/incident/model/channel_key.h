@@ -1,18 +1,59 @@
-// The key of a channel's task list: "channel/<installation>/<channel>".
+// Names a Slack channel and the documents of its incident.
+//
+// An incident's documents are named after the channel in which it began, and keep that name.
+// links.h finds the incident of a channel, and Incident::channel is where it is now.
 #pragma once
 
+#include <compare>
+#include <optional>
 #include <string>
 #include <string_view>
 
-#include "slack/inbound/request.h"
+#include "crdt/base/bytes.h"
+#include "crdt/base/request_id.h"
+#include "crdt/repository/keyspace.h"
 
-namespace slack {
+namespace slack::incident {
 
 inline constexpr std::string_view kChannelKeyPrefix = "channel/";
+inline constexpr std::string_view kBoardKeyPrefix = "board/";
+inline constexpr std::string_view kNoticeKeyPrefix = "notice/";
 
-// A channel belongs to the installation whose bot is in it.
-[[nodiscard]] inline std::string document_key(const SlashCommand& command) {
-  return std::string(kChannelKeyPrefix) + command.installation() + '/' + command.channel_id;
-}
+struct ChannelId {
+  std::string installation;
+  std::string channel;
 
-}  // namespace slack
+  // Parses "<installation>/<channel>".
+  [[nodiscard]] static std::optional<ChannelId> from_name(std::string_view name) {
+    const std::size_t slash = name.find('/');
+    const bool fits =
+        kChannelKeyPrefix.size() + name.size() <= crdt::keyspace::kDocumentKeyBytesMax;
+    if (slash == std::string_view::npos || !fits || !crdt::keyspace::valid_document_key(name)) {
+      return std::nullopt;
+    }
+    return ChannelId{std::string(name.substr(0, slash)), std::string(name.substr(slash + 1))};
+  }
+
+  // Parses "<prefix>/<installation>/<channel>".
+  [[nodiscard]] static std::optional<ChannelId> from_key(std::string_view key) {
+    return from_name(key.substr(key.find('/') + 1));
+  }
+
+  // The name of an incident that `request` declares before it has a channel.
+  [[nodiscard]] static ChannelId placeholder(std::string installation,
+                                             const crdt::RequestId& request) {
+    return {std::move(installation), "new" + crdt::to_hex(crdt::big_endian(request.high))};
+  }
+
+  // Slack's ids are in upper case.
+  [[nodiscard]] bool is_placeholder() const { return channel.starts_with("new"); }
+
+  [[nodiscard]] std::string name() const { return installation + '/' + channel; }
+  [[nodiscard]] std::string incident_key() const { return std::string(kChannelKeyPrefix) + name(); }
+  [[nodiscard]] std::string board_key() const { return std::string(kBoardKeyPrefix) + name(); }
+  [[nodiscard]] std::string notice_key() const { return std::string(kNoticeKeyPrefix) + name(); }
+
+  auto operator<=>(const ChannelId&) const = default;
+};
+
+}  // namespace slack::incident

@@ -1,10 +1,4 @@
-// Click: what a button of the board says when somebody presses it.
-//
-// Shape    its value is the command that it stands for, "done 3"; the id of its block says which
-//          task and which status people saw beside it: "<task id> <dot> <dot>...", a dot for each
-//          leaf of the status, none where nobody had set one.
-// Size     kDotsMax dots: more people than that who set one status at once make every click stale.
-// Laws     a click changes nothing that it never showed: tests/slack/incident/model/click_test.cc.
+// What a button or a modal showed, so that using it never overwrites a value that it did not show.
 #pragma once
 
 #include <optional>
@@ -14,35 +8,39 @@
 
 #include "crdt/document/document.h"
 #include "crdt/document/dot.h"
-#include "slack/incident/grammar/command.h"
 
 namespace slack::incident {
 
+// A field with more concurrent values than this makes every press stale.
 inline constexpr std::size_t kDotsMax = 4;
 
+// The dots of a field's leaves. Empty if nobody had written the field.
+using FieldVersion = std::vector<crdt::Dot>;
+
+[[nodiscard]] FieldVersion version_of(const crdt::Document& document, std::string_view path);
+[[nodiscard]] std::string encode(const FieldVersion& version);
+[[nodiscard]] std::optional<FieldVersion> decode_version(std::string_view text);
+
+enum class Sight {
+  kCurrent,  // The field has no value that was not shown.
+  kStale,    // It has changed since.
+  kAhead,    // What was shown has not reached this peer.
+};
+
+[[nodiscard]] Sight judge(const crdt::Document& document, std::string_view path,
+                          const FieldVersion& shown);
+
+// The block_id of a task's buttons on the board: "<task id> <dot> <dot>...". Release 0.1.0 draws
+// and reads the same form.
 struct Seen {
-  std::string task;               // Its id.
-  std::vector<crdt::Dot> status;  // Of its leaves.
+  std::string task;
+  FieldVersion status;
 
   bool operator==(const Seen&) const = default;
 };
 
-// What the task `id` shows now.
-[[nodiscard]] Seen seen_in(const crdt::Document& document, std::string_view id);
-
+[[nodiscard]] Seen seen_in(const crdt::Document& document, std::string_view task);
 [[nodiscard]] std::string encode(const Seen& seen);
 [[nodiscard]] std::optional<Seen> decode_seen(std::string_view block_id);
-
-enum class Sight {
-  kCurrent,  // The status is the one that was shown.
-  kStale,    // Somebody changed it since.
-  kAhead,    // The board shows what this document does not hold yet.
-};
-
-[[nodiscard]] Sight judge(const crdt::Document& document, const Seen& seen);
-
-// What a press means: `typed`, the parsed value, for the very task that it stood beside; or a
-// question, where it would change a status that was not shown.
-[[nodiscard]] Command as_pressed(Command typed, const Seen& seen, const crdt::Document& document);
 
 }  // namespace slack::incident

@@ -22,9 +22,32 @@ std::optional<crdt::WallTime> made_at(const crdt::Document& document, std::strin
   return first;
 }
 
+// Calls `visit(path, time)` for each field of the incident and its messages.
+template <class Visit>
+void for_each_content_field(const crdt::Document& document, Visit visit) {
+  for (const auto& [name, leaves] : document.groups()) {
+    if (!name.starts_with("i/") && !name.starts_with("m/")) continue;
+    for (const crdt::Leaf& leaf : leaves) {
+      if (&leaf == document.winner(leaf.path)) visit(leaf.path, time_of(leaf.rank));
+    }
+  }
+}
+
 }  // namespace
 
-std::size_t purge_tasks(crdt::Edit& edit, crdt::WallTime before) {
+std::optional<crdt::WallTime> newest_content(const crdt::Document& document) {
+  std::optional<crdt::WallTime> newest;
+  for (const crdt::Document::Core& leaf : document.cores()) {
+    const auto core = decode_core(leaf.value);
+    if (core) newest = std::max(newest, std::optional(crdt::WallTime(core->created)));
+  }
+  for_each_content_field(document, [&](const std::string&, crdt::WallTime time) {
+    newest = std::max(newest, std::optional(time));
+  });
+  return newest;
+}
+
+std::size_t purge_incident(crdt::Edit& edit, crdt::WallTime before) {
   const crdt::Document& document = edit.document();
   const std::uint32_t number_max = read_minted(document, "").number_max;
   std::size_t purged = 0;
@@ -35,6 +58,9 @@ std::size_t purge_tasks(crdt::Edit& edit, crdt::WallTime before) {
     crdt::purge_entity(edit, kTask, id);
     ++purged;
   }
+  for_each_content_field(document, [&](const std::string& path, crdt::WallTime time) {
+    if (time < before) edit.remove(path);
+  });
   const crdt::Document::Siblings numbers = document.at(kNumberPath);
   const bool named = std::any_of(numbers.begin(), numbers.end(),
                                  [](const crdt::Leaf& leaf) { return !leaf.stamp.author.empty(); });

@@ -1,23 +1,22 @@
-// Purge: takes a channel's tasks out of its document for good.
+// Permanently removes an incident's content from its document.
 //
-// Shape    a task goes with its core leaf and all its fields. What somebody writes to one of them
-//          at the same time is left without a core: nobody sees it, and the next purge takes it.
-//          The greatest number ever minted stays, so that no number comes to mean another task;
-//          who minted it does not.
-// Size     what is left of a thousand tasks is the number and the document's vector.
-// Laws     no schedule of purges shows half a task, wherever they run:
-//          tests/slack/incident/model/purge_test.cc, tests/crdt/document/schedule_law_test.cc.
+// A task goes with its core leaf and all its fields. A concurrent write to it stays invisible until
+// the next purge. The highest task number stays, so that no number comes to mean another task.
 #pragma once
 
 #include <cstddef>
+#include <optional>
 
 #include "crdt/base/instant.h"
 #include "crdt/document/edit.h"
 
 namespace slack::incident {
 
-// Writes into `edit` what purges the tasks that were made before `before`, and what is left of
-// tasks that are gone. Returns how many tasks go.
-std::size_t purge_tasks(crdt::Edit& edit, crdt::WallTime before);
+// Removes the tasks that were added before `before`, and the incident's fields and messages that
+// were written before it. Returns the number of tasks removed.
+std::size_t purge_incident(crdt::Edit& edit, crdt::WallTime before);
+
+// Returns the time of the newest content that purge_incident() could remove.
+[[nodiscard]] std::optional<crdt::WallTime> newest_content(const crdt::Document& document);
 
 }  // namespace slack::incident

@@ -7,10 +7,8 @@
 #include <utility>
 
 #include "crdt/base/bytes.h"
-#include "crdt/base/planted.h"
+#include "crdt/base/number_in.h"
 #include "crdt/types/core_leaf.h"
-#include "crdt/types/handled_set.h"
-#include "crdt/types/mv_register.h"
 #include "slack/text/ascii.h"
 
 namespace slack::incident {
@@ -38,45 +36,6 @@ bool take_char(std::string_view& text, char c) {
   return true;
 }
 
-// How many peers handled the request, as far as the document still knows.
-std::size_t times_handled(const crdt::Document& document, const crdt::RequestId& request) {
-  return crdt::handled_marks(document, request).size();
-}
-
-// Whether `leaf` is what a second handling of its request left beside a later change. The first
-// handling's leaf is gone, so somebody replaced it who had seen it.
-bool is_echo(const crdt::Document& document, crdt::Document::Siblings siblings,
-             const crdt::Leaf& leaf) {
-  if (crdt::planted(crdt::Bug::kEchoShown)) return false;
-  const auto same = [&](const crdt::Leaf& other) {
-    return other.stamp.request == leaf.stamp.request;
-  };
-  const auto alive = std::count_if(siblings.begin(), siblings.end(), same);
-  return static_cast<std::size_t>(alive) < times_handled(document, leaf.stamp.request);
-}
-
-Field read_field(const crdt::Document& document, std::string_view path,
-                 crdt::Document::Siblings siblings) {
-  Field field;
-  if (siblings.empty()) return field;
-  field.shown = &siblings.front();
-  if (siblings.size() == 1) return field;
-  const auto values = crdt::MvRegister(std::string(path)).values(document);
-  // An echo is shown only where nothing else is: it may carry a later stamp than the change that
-  // replaced its original, when Slack signed the retry anew.
-  const auto own = std::find_if(values.begin(), values.end(), [&](const crdt::Leaf* leaf) {
-    return !is_echo(document, siblings, *leaf);
-  });
-  field.shown = own == values.end() ? values.front() : *own;
-  for (const crdt::Leaf* leaf : values) {
-    // What a create wrote is no choice of anybody's against an edit.
-    const bool created = leaf->rank == crdt::kLowestRank && field.shown->rank > leaf->rank;
-    if (leaf == field.shown || created || is_echo(document, siblings, *leaf)) continue;
-    field.rivals.push_back(leaf);
-  }
-  return field;
-}
-
 // Reads the cores into `task`; false where there is none.
 bool read_cores(Task& task, crdt::Document::Siblings siblings) {
   if (siblings.size() == 1) {
@@ -101,12 +60,22 @@ bool read_cores(Task& task, crdt::Document::Siblings siblings) {
 void read_leaf(const crdt::Document& document, std::string_view path, std::string_view field,
                crdt::Document::Siblings siblings, Task& task, bool& exists) {
   constexpr std::string_view kWho = "who/";
+  for (const crdt::Leaf& leaf : siblings) {
+    task.last_changed = std::max(task.last_changed, time_of(leaf.rank));
+  }
   if (field == "core") {
     exists = read_cores(task, siblings);
   } else if (field == "text") {
     task.text = read_field(document, path, siblings);
   } else if (field == "status") {
     task.status = read_field(document, path, siblings);
+  } else if (field == "markup") {
+    task.markups = siblings;
+  } else if (field == "removed") {
+    task.removed = read_field(document, path, siblings).value() == kOn;
+  } else if (field == "top") {
+    const std::string_view position = read_field(document, path, siblings).value();
+    task.position = crdt::number_in<std::uint64_t>(position).value_or(0);
   } else if (field.starts_with(kWho)) {
     task.people.push_back({field.substr(kWho.size()), read_field(document, path, siblings)});
   }
@@ -249,8 +218,8 @@ void sort_tasks(std::vector<Task>& tasks) {
   order.reserve(tasks.size());
   for (Task& task : tasks) order.push_back(&task);
   std::sort(order.begin(), order.end(), [](const Task* a, const Task* b) {
-    return std::tie(a->core.number, a->core.letter, a->id) <
-           std::tie(b->core.number, b->core.letter, b->id);
+    return std::tie(b->position, a->core.number, a->core.letter, a->id) <
+           std::tie(a->position, b->core.number, b->core.letter, b->id);
   });
   std::vector<Task> sorted;
   sorted.reserve(tasks.size());
@@ -321,10 +290,24 @@ bool Task::in_conflict() const {
                      [](const Assignee& person) { return person.field.in_conflict(); });
 }
 
-Assignee* Task::find_person(std::string_view user) {
-  const auto found = std::find_if(people.begin(), people.end(),
-                                  [&](const Assignee& person) { return person.user == user; });
-  return found == people.end() ? nullptr : &*found;
+bool Task::finished(const StatusSet& statuses) const {
+  return statuses.finished(status_name(statuses));
+}
+
+bool Task::open(const StatusSet& statuses) const {
+  return !removed && (!finished(statuses) || status.in_conflict());
+}
+
+std::vector<std::string> Task::assignees() const {
+  std::vector<std::string> users;
+  for (const Assignee& person : people) {
+    if (person.assigned()) users.emplace_back(person.user);
+  }
+  return users;
+}
+
+std::string Task::markup() const {
+  return text.shown == nullptr ? "" : markup_of(*text.shown, markups);
 }
 
 std::vector<Task*> TaskList::find(const TaskRef& ref) {
@@ -333,10 +316,6 @@ std::vector<Task*> TaskList::find(const TaskRef& ref) {
     if (is_called(task, ref)) found.push_back(&task);
   }
   return found;
-}
-
-Field read_field(const crdt::Document& document, std::string_view path) {
-  return read_field(document, path, document.at(path));
 }
 
 TaskList read_tasks(const crdt::Document& document) {
@@ -380,6 +359,19 @@ TaskList read_tasks_called(const crdt::Document& document, std::span<const TaskR
     task.lettered = task.core.split;
   }
   return list;
+}
+
+std::optional<Task> find_task(const crdt::Document& document, std::string_view id) {
+  for (const crdt::Leaf& leaf : document.at(core_path(id))) {
+    const auto core = decode_core(leaf.value);
+    if (!core) continue;
+    const TaskRef ref{core->number};
+    TaskList list = read_tasks_called(document, {&ref, 1});
+    for (Task& task : list.tasks) {
+      if (task.id == id) return std::move(task);
+    }
+  }
+  return std::nullopt;
 }
 
 Minted read_minted(const crdt::Document& document, std::string_view id) {

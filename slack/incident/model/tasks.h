@@ -1,21 +1,14 @@
-// Tasks: how the tasks of one channel lie in its document, and how people see them.
+// The tasks in an incident's document. field.h lists their fields. They also use these paths:
 //
-// Shape    n                    the greatest task number ever minted here; never purged.
-//          t/<id>/core          the task exists while this is live: number, letter, when (Core);
-//                               who made it is in the leaf's stamp.
-//          t/<id>/text          register: what is to be done.
-//          t/<id>/status        register: a stored status name; absent means the default.
-//          t/<id>/who/<user>    register for each user: "1" assigned, "0" taken off.
-//          <id> is derived from the request that made the task, so a retry makes the same task.
-//          Assignees are registers, not an add-wins set, because a retry on a peer that saw neither
-//          the original nor somebody's later "-@user" would add anew, and add-wins would bring the
-//          user back. A register keeps the time, and the later change stands.
-// Laws     a task without a live core is invisible: no half tasks. A number that a person has seen
-//          never comes to mean another task: where two tasks share it, both are shown with their
-//          letter and the bare number is a question; where they share the letter, too, because two
-//          peers had one, with the beginning of their ids. A request handled on two peers can
-//          leave one task with two numbers: both keep meaning it, the smaller is shown.
-//          tests/slack/incident/model/tasks_test.cc, convergence_test.cc.
+//   n              the highest task number ever used. It is never purged.
+//   t/<id>/core    a Core. A task without one is invisible.
+//   t/<id>/noted   rewritten by each note, which counts as activity on the task
+//
+// A task's id derives from the request that added it, so a retry adds the same task.
+//
+// A label that a user has seen never comes to mean another task. Tasks that share a number are
+// shown with their letters, and with the start of their ids if they share the letter too. A request
+// that two peers handled can give one task two numbers. Both work, and the smaller one is shown.
 #pragma once
 
 #include <chrono>
@@ -30,7 +23,7 @@
 #include "crdt/base/request_id.h"
 #include "crdt/document/document.h"
 #include "slack/incident/grammar/command.h"
-#include "slack/incident/grammar/status_set.h"
+#include "slack/incident/model/field.h"
 
 namespace slack::incident {
 
@@ -38,8 +31,6 @@ namespace slack::incident {
 
 inline constexpr std::string_view kNumberPath = "n";
 inline constexpr std::string_view kTask = "t";  // The kind of entity (crdt/types/core_leaf.h).
-inline constexpr std::string_view kAssigned = "1";
-inline constexpr std::string_view kTakenOff = "0";
 
 // The id of the `index`th task that `request` creates: 16 hex digits, "-<index>" from the second
 // on.
@@ -68,22 +59,11 @@ struct Core {
 
 // --- view ---
 
-// One register as people see it. Pointers live until the document changes.
-struct Field {
-  const crdt::Leaf* shown = nullptr;      // Nobody wrote it: nullptr.
-  std::vector<const crdt::Leaf*> rivals;  // Other values whose authors did not see the shown one.
-
-  [[nodiscard]] std::string_view value() const {
-    return shown == nullptr ? std::string_view{} : std::string_view(shown->value);
-  }
-  [[nodiscard]] bool in_conflict() const { return !rivals.empty(); }
-};
-
 struct Assignee {
   std::string_view user;
   Field field;
 
-  [[nodiscard]] bool assigned() const { return field.value() == kAssigned; }
+  [[nodiscard]] bool assigned() const { return field.value() == kOn; }
 };
 
 struct Task {
@@ -94,7 +74,11 @@ struct Task {
   std::size_t id_chars = 0;  // and so much of the id, because number and letter are another's, too.
   Field text;
   Field status;
-  std::vector<Assignee> people;  // Those taken off included.
+  std::vector<Assignee> people;  // Includes those who were unassigned.
+  crdt::Document::Siblings markups;
+  bool removed = false;
+  std::uint64_t position = 0;
+  crdt::WallTime last_changed;  // The epoch if it has not changed since it was added.
 
   // "7", "7a", "7a-3f2a".
   [[nodiscard]] std::string label() const;
@@ -102,11 +86,16 @@ struct Task {
   [[nodiscard]] std::string_view status_name(const StatusSet& statuses) const;
   [[nodiscard]] bool assigned(std::string_view user) const;
   [[nodiscard]] bool in_conflict() const;
-  [[nodiscard]] Assignee* find_person(std::string_view user);
+  [[nodiscard]] bool finished(const StatusSet& statuses) const;
+  // Whether it needs attention. A task whose status is in conflict may not be finished.
+  [[nodiscard]] bool open(const StatusSet& statuses) const;
+  [[nodiscard]] std::vector<std::string> assignees() const;
+  // Its text as markup.
+  [[nodiscard]] std::string markup() const;
 };
 
 struct TaskList {
-  std::vector<Task> tasks;       // By number, letter, id.
+  std::vector<Task> tasks;       // By position, number, letter and id. Includes removed ones.
   std::uint32_t number_max = 0;  // The greatest number ever minted.
 
   // Those that `ref` can mean: none, one, or several that share the number.
@@ -128,8 +117,7 @@ struct Minted {
 // What an add has to know, without reading more than cores.
 [[nodiscard]] Minted read_minted(const crdt::Document& document, std::string_view id);
 
-// The register at `path`. A rival whose request was handled on several peers, while one of its
-// leaves was already replaced by somebody who saw it, is no rival.
-[[nodiscard]] Field read_field(const crdt::Document& document, std::string_view path);
+// Returns the task with this id, if it exists.
+[[nodiscard]] std::optional<Task> find_task(const crdt::Document& document, std::string_view id);
 
 }  // namespace slack::incident

@@ -1,15 +1,13 @@
 #include "slack/incident/view/board.h"
 
-#include <chrono>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "crdt/base/hash64.h"
 #include "crdt/base/planted.h"
-#include "slack/inbound/request.h"
-#include "slack/incident/model/click.h"
-#include "slack/incident/model/tasks.h"
+#include "slack/incident/model/press.h"
+#include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
 #include "slack/outbound/blocks.h"
 #include "slack/text/json_writer.h"
@@ -18,101 +16,105 @@
 namespace slack::incident {
 namespace {
 
-constexpr std::size_t kBoardFootChars = 400;   // How many are left out, and how fresh it is.
-constexpr std::size_t kButtonsChars = 16;      // The words on one task's buttons.
-constexpr std::size_t kButtonIdCharsMax = 64;  // Ours have 16; a peer's may be anything.
-
-// A time that each reader sees in their own zone.
-std::string time_phrase(crdt::WallTime time) {
-  const auto seconds = std::chrono::floor<std::chrono::seconds>(time.time_since_epoch()).count();
-  const auto two = [](std::int64_t number) { return std::to_string(100 + number % 100).substr(1); };
-  const std::int64_t day = ((seconds % 86'400) + 86'400) % 86'400;
-  return "<!date^" + std::to_string(seconds) + "^{time_secs}|" + two(day / 3600) + ':' +
-         two(day / 60 % 60) + ':' + two(day % 60) + " UTC>";
-}
+constexpr std::size_t kBoardFootChars = 500;  // The last buttons and the footer.
+constexpr std::size_t kTaskButtonsChars = 16;
 
 std::string freshness(const Outlook& outlook) {
-  const std::string peers = std::to_string(outlook.seen) + " of " + count_of(outlook.peers, "peer");
-  if (!outlook.split()) return peers + " · " + time_phrase(outlook.now);
-  return "⚠️ This side of a split: " + peers + " · " + time_phrase(outlook.now) +
-         ". What was changed on the other side shows once it is back.";
+  const std::string facts = std::to_string(outlook.seen) + " of " +
+                            count_of(outlook.peers, "peer") + " · " +
+                            local_time(outlook.now, "{time_secs}");
+  if (!outlook.split()) return facts;
+  return "⚠️ This side of a split: " + facts +
+         ". Changes from the other side appear when it is back.";
 }
 
-std::string headline(std::size_t known, std::size_t unfinished) {
-  if (known == 0) return "No tasks yet";
-  if (unfinished > 0) {
-    return '*' + count_of(unfinished, "unfinished task") + "* of " + std::to_string(known);
+// Joins as many of the lines as one section holds.
+std::string one_section(const std::vector<std::string>& lines) {
+  std::string text;
+  for (const std::string& line : lines) {
+    if (line.empty() || utf8_length(text) + 1 + utf8_length(line) > kSectionCharsMax) continue;
+    text.append(text.empty() ? "" : "\n").append(line);
   }
-  return known == 1 ? "Nothing left to do: the only task is finished"
-                    : "Nothing left to do: all " + count_of(known, "task") + " are finished";
-}
-
-// The line of a task, and below it what is contested, as far as one section holds it.
-std::string section_text(const Task& task, const StatusSet& statuses) {
-  std::string text = task_line(task, statuses, kListedCharsMax);
-  const auto add = [&](Subject subject, std::string_view user, const Field& field) {
-    if (!field.in_conflict()) return;
-    const std::string line = '\n' + conflict_line(task, subject, user, field);
-    if (utf8_length(text) + utf8_length(line) <= kSectionCharsMax) text += line;
-  };
-  add(Subject::kText, "", task.text);
-  add(Subject::kStatus, "", task.status);
-  for (const Assignee& person : task.people) add(Subject::kAssignee, person.user, person.field);
   return text;
 }
 
-void write_button(JsonWriter& json, std::string_view words, std::string_view verb,
-                  const Task& task) {
-  json.begin_object().field("type", "button").key("text").begin_object();
-  json.field("type", "plain_text").field("text", words).end_object();
-  json.field("action_id", std::string(verb) + ' ' + std::string(task.id));
-  json.field("value", std::string(verb) + ' ' + task.label()).end_object();
+std::string incident_section(const crdt::Document& document, const Incident& incident,
+                             const Settings& settings) {
+  std::vector<std::string> lines = conflict_lines(document, settings);
+  lines.insert(lines.begin(), {incident_headline(incident, settings), incident_facts(incident),
+                               update_line(incident)});
+  return one_section(lines);
 }
 
-void write_buttons(JsonWriter& json, const crdt::Document& document, const Task& task) {
+// Release 0.1.0 understands these buttons, except for Edit.
+void write_task_buttons(JsonWriter& json, const crdt::Document& document, const Task& task) {
   json.begin_object()
       .field("type", "actions")
       .field("block_id", encode(seen_in(document, task.id)));
   json.key("elements").begin_array();
-  write_button(json, "Take", "take", task);
-  write_button(json, "Done", "done", task);
+  for (const std::string verb : {"take", "done", "edit"}) {
+    json.begin_object().field("type", "button").key("text").begin_object();
+    json.field("type", "plain_text").field("text", capitalized(verb)).end_object();
+    json.field("action_id", verb + ' ' + std::string(task.id));
+    json.field("value", verb + ' ' + task.label()).end_object();
+  }
   json.end_array().end_object();
+}
+
+Block board_buttons(const Incident& incident, bool has_more) {
+  Block row{BlockKind::kActions};
+  const auto add = [&](const char* label, const char* command) {
+    row.buttons.push_back({label, encode(Press{RunText{command}})});
+  };
+  if (has_more) add("Show all open tasks", "list");
+  add("Add a task", "add");
+  if (incident.declared) {
+    add("Update the incident", "update");
+  } else {
+    add("Declare an incident", "declare");
+  }
+  add("Timeline", "timeline");
+  if (incident.resolved()) add("Export the postmortem", "export");
+  return row;
 }
 
 }  // namespace
 
-DrawnBoard draw_board(const crdt::Document& document, const StatusSet& statuses,
+DrawnBoard draw_board(const crdt::Document& document, const ChannelId& id, const Settings& settings,
                       const Outlook& outlook) {
+  const Incident incident = read_incident(document, id);
   const TaskList list = read_tasks(document);
-  std::vector<const Task*> shown;
-  std::size_t unfinished = 0;
-  for (const Task& task : list.tasks) {
-    const bool finished = statuses.finished(task.status_name(statuses));
-    if (!finished) ++unfinished;
-    // A finished task whose status is contested may not be finished: it needs an eye.
-    if (!finished || task.status.in_conflict()) shown.push_back(&task);
-  }
-
   DrawnBoard board;
-  board.text.fallback = headline(list.tasks.size(), unfinished);
+  board.text.fallback = counts_headline(count_tasks(list, settings.statuses), incident.resolved());
   JsonWriter json(board.text.blocks);
   json.begin_array();
-  write_block(json, {BlockKind::kSection, board.text.fallback});
   std::size_t chars = utf8_length(board.text.fallback) + kBoardFootChars;
-  std::size_t written = 0;
-  for (const Task* task : shown) {
-    std::string text = section_text(*task, statuses);
-    chars += utf8_length(text) + kButtonsChars;
-    if (written == kBoardTasksMax || chars > kMessageCharsMax) break;
+  if (incident.declared) {
+    std::string text = incident_section(document, incident, settings);
+    chars += utf8_length(text);
     write_block(json, {BlockKind::kSection, std::move(text)});
-    if (task->id.size() <= kButtonIdCharsMax) write_buttons(json, document, *task);
-    ++written;
   }
-  std::string foot;
-  if (written < shown.size()) {
-    foot = "… and " + std::to_string(shown.size() - written) + " more: `" +
-           std::string(kCommandName) + " list`\n";
+  write_block(json, {BlockKind::kSection, board.text.fallback});
+  std::size_t written = 0;
+  std::size_t hidden = 0;
+  for (const Task& task : list.tasks) {
+    if (!task.open(settings.statuses)) continue;
+    if (hidden == 0 && written < kBoardTasksMax) {
+      std::vector<std::string> lines = conflict_lines(task, settings);
+      lines.insert(lines.begin(), task_line(task, settings));
+      std::string text = one_section(lines);
+      chars += utf8_length(text) + kTaskButtonsChars;
+      if (chars <= kMessageCharsMax) {
+        write_block(json, {BlockKind::kSection, std::move(text)});
+        write_task_buttons(json, document, task);
+        ++written;
+        continue;
+      }
+    }
+    ++hidden;
   }
+  write_block(json, board_buttons(incident, hidden > 0));
+  const std::string foot = hidden == 0 ? "" : "… and " + std::to_string(hidden) + " more\n";
   const bool marked = outlook.split() && !crdt::planted(crdt::Bug::kSplitMarkStays);
   board.hash = crdt::hash64(board.text.blocks + foot + (marked ? "split" : ""));
   write_block(json, {BlockKind::kContext, foot + freshness(outlook)});

@@ -2,132 +2,126 @@
 
 #include <algorithm>
 
-#include "crdt/base/check.h"
+#include "slack/inbound/slash_command.h"
+#include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/ascii.h"
-#include "slack/text/utf8.h"
 
 namespace slack::incident {
 namespace {
 
-constexpr std::size_t kQuotedCharsMax = 120;  // Of a text inside a sentence.
-constexpr std::size_t kStatusCharsMax = 40;   // Ours have at most 32; a peer's may be anything.
-constexpr std::size_t kUserCharsMax = 80;     // Slack's limit for a display name.
-constexpr std::size_t kCodeCharsMax = 400;    // The longest suggestion and the command's name.
+constexpr std::size_t kWordCharsMax = 80;  // Of a name or a status. Slack's limit for names.
 
-std::string cut(std::string_view plain, std::size_t chars_max) {
+std::string two_digits(std::int64_t number) { return std::to_string(100 + number % 100).substr(1); }
+
+}  // namespace
+
+std::string count_of(std::size_t count, std::string_view noun) {
+  return std::to_string(count) + ' ' + std::string(noun) + (count == 1 ? "" : "s");
+}
+
+std::string listed(const std::vector<std::string>& items) {
+  std::string out;
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    if (i > 0) out += i + 1 == items.size() ? " and " : ", ";
+    out += items[i];
+  }
+  return out;
+}
+
+std::string capitalized(std::string text) {
+  if (!text.empty() && is_lower(text.front())) text.front() += 'A' - 'a';
+  return text;
+}
+
+std::string escaped(std::string_view plain, std::size_t chars_max) {
   std::string out;
   append_escaped_cut(out, plain, chars_max);
   return out;
 }
 
-std::string shown(std::string_view plain, std::size_t chars_max) {
-  std::string out;
-  append_shown(out, plain, chars_max);
+std::string excerpt(std::string_view markup, std::size_t shown_max) {
+  constexpr std::size_t kLinkCharsMax = 800;  // Room for a dashboard's address.
+  std::string out = shorten(markup, shown_max, shown_max + kLinkCharsMax);
+  std::ranges::replace(out, '\n', ' ');
   return out;
 }
 
-// What `author` did to get `value`: "set !done", "took <@U1> off", "took it".
-std::string deed(const Notice& notice, std::string_view value, std::string_view author) {
-  switch (notice.subject) {
-    case Subject::kText:
-      return "wrote " + value_phrase(notice.subject, notice.user, value);
-    case Subject::kStatus:
-      return "set " + value_phrase(notice.subject, notice.user, value);
-    case Subject::kAssignee:
-      if (notice.user == author) return value == kAssigned ? "took it" : "dropped it";
-      return value == kAssigned ? "assigned " + mention(notice.user)
-                                : "took " + mention(notice.user) + " off";
-  }
-  CHECK(false);
+std::string in_quotes(std::string_view markup, std::size_t shown_max) {
+  return "“" + excerpt(markup, shown_max) + "”";
 }
-
-// "8 s before", "in the same second".
-std::string distance(std::chrono::seconds apart, std::string_view direction) {
-  const auto count = apart.count();
-  if (count == 0) return "in the same second";
-  const std::string amount = count < 60     ? std::to_string(count) + " s"
-                             : count < 3600 ? std::to_string(count / 60) + " min"
-                                            : std::to_string(count / 3600) + " h";
-  return amount + ' ' + std::string(direction);
-}
-
-std::string already(const Notice& notice, const Audience& audience) {
-  const bool mine = notice.user == audience.author;
-  switch (notice.subject) {
-    case Subject::kText:
-      return '#' + notice.task + " reads like that already.";
-    case Subject::kStatus:
-      return '#' + notice.task + " is " + value_phrase(notice.subject, "", notice.yours) +
-             " already.";
-    case Subject::kAssignee:
-      if (notice.yours == kAssigned) {
-        return (mine ? "You have #" : mention(notice.user) + " has #") + notice.task + " already.";
-      }
-      return (mine ? "You do not have #" : mention(notice.user) + " does not have #") +
-             notice.task + '.';
-  }
-  CHECK(false);
-}
-
-}  // namespace
 
 std::string mention(std::string_view user) {
-  const bool id = !user.empty() && std::all_of(user.begin(), user.end(),
-                                               [](char c) { return is_upper(c) || is_digit(c); });
-  if (id && user.size() <= kUserCharsMax) {
-    const std::string_view kind = user.starts_with('S') ? "<!subteam^" : "<@";
-    return std::string(kind).append(user).append(">");
-  }
-  if (user.empty()) return "somebody";
-  return cut(user.starts_with('@') ? std::string(user) : '@' + std::string(user), kUserCharsMax);
+  if (user.empty()) return "someone";
+  if (!is_slack_id(user)) return escaped(user, kWordCharsMax);
+  return (user.starts_with('S') ? "<!subteam^" : "<@") + std::string(user) + '>';
 }
 
-std::string code(const Audience& audience, std::string_view rest) {
-  std::string text(audience.command);
-  if (!rest.empty()) text.append(" ").append(rest);
-  std::replace(text.begin(), text.end(), '`', '\'');  // It would end the piece of code.
-  return '`' + cut(text, kCodeCharsMax) + '`';
+std::string channel_mention(std::string_view channel) {
+  return is_slack_id(channel) ? "<#" + std::string(channel) + '>' : "its channel";
 }
 
-std::string value_phrase(Subject subject, std::string_view user, std::string_view value) {
-  switch (subject) {
-    case Subject::kText:
-      return "“" + shown(value, kQuotedCharsMax) + "”";
-    case Subject::kStatus:
-      return '!' + cut(value, kStatusCharsMax);
-    case Subject::kAssignee:
-      return mention(user) + (value == kAssigned ? " assigned" : " not assigned");
-  }
-  CHECK(false);
+std::string typed(std::string_view command_name, std::string_view text) {
+  return '`' + escaped(command_name, kWordCharsMax) + ' ' + std::string(text) + '`';
 }
 
-std::string notice_phrase(const Notice& notice, const Audience& audience) {
-  const std::string task = '#' + notice.task;
-  const std::string other =
-      notice.their_author == audience.author ? "you" : mention(notice.their_author);
-  const auto value = [&](std::string_view stored) {
-    return value_phrase(notice.subject, notice.user, stored);
+std::string duration_text(crdt::WallClock::duration duration) {
+  const std::int64_t seconds =
+      std::max<std::int64_t>(0, std::chrono::floor<std::chrono::seconds>(duration).count());
+  const auto pair = [](std::int64_t large, const char* unit, std::int64_t small, const char* sub) {
+    return std::to_string(large) + unit + (small == 0 ? "" : ' ' + std::to_string(small) + sub);
   };
-  const std::string both = task + ": you " + deed(notice, notice.yours, audience.author) + "; " +
-                           other + ' ' + deed(notice, notice.theirs, notice.their_author);
-  switch (notice.kind) {
-    case Notice::Kind::kAlready:
-      return already(notice, audience);
-    case Notice::Kind::kNotFinished:
-      return task + " is not finished.";
-    case Notice::Kind::kReplaced:
-      return both + ' ' + distance(notice.apart, "before") + ". Kept: " + value(notice.yours) + '.';
-    case Notice::Kind::kKeptNewer:
-      return both + ' ' + distance(notice.apart, "after") + ". Kept: " + value(notice.theirs) + '.';
-    case Notice::Kind::kSettled:
-      return task + " had several values. Kept: yours, " + value(notice.yours) + "; not " +
-             value(notice.theirs) + " by " + other + '.';
-    case Notice::Kind::kRetried:
-      return (notice.task.empty() ? "" : task + ": ") +
-             "This request was handled before; nothing changed.";
+  if (seconds < 60) return std::to_string(seconds) + " s";
+  if (seconds < 3600) return std::to_string(seconds / 60) + " min";
+  if (seconds < 86'400) return pair(seconds / 3600, " h", seconds / 60 % 60, " min");
+  return pair(seconds / 86'400, " d", seconds / 3600 % 24, " h");
+}
+
+std::string utc_text(crdt::WallTime time) {
+  const std::chrono::sys_seconds at{std::chrono::seconds(unix_seconds(time))};
+  const auto day = std::chrono::floor<std::chrono::days>(at);
+  const std::chrono::year_month_day date(day);
+  const std::int64_t second = (at - day).count();
+  return std::to_string(static_cast<int>(date.year())) + '-' +
+         two_digits(static_cast<unsigned>(date.month())) + '-' +
+         two_digits(static_cast<unsigned>(date.day())) + ' ' + two_digits(second / 3600) + ':' +
+         two_digits(second / 60 % 60) + ':' + two_digits(second % 60);
+}
+
+std::string local_time(crdt::WallTime time, std::string_view format) {
+  const std::string utc = utc_text(time);
+  return "<!date^" + std::to_string(unix_seconds(time)) + '^' + std::string(format) + '|' +
+         (format.starts_with("{date") ? utc : utc.substr(utc.find(' ') + 1)) + " UTC>";
+}
+
+std::string value_phrase(const FieldId& id, std::string_view value, const Settings& settings) {
+  using enum FieldKind;
+  if (id.kind == kStatus) return '!' + escaped(value, kWordCharsMax);
+  if (id.kind == kAssignee)
+    return mention(id.subject) + (value == kOn ? " assigned" : " unassigned");
+  if (id.kind == kLead || id.kind == kRole) return value.empty() ? "nobody" : mention(value);
+  if (value.empty()) return "none";
+  if (id.kind == kSeverity) return escaped(settings.severity_label(value), kWordCharsMax);
+  if (id.kind == kPhase) return escaped(value, kWordCharsMax);
+  if (id.kind == kText || id.kind == kTitle || id.kind == kUpdate) {
+    std::string text = shorten(value, 120, 250);
+    std::ranges::replace(text, '\n', ' ');
+    return "“" + text + "”";
   }
-  CHECK(false);
+  return value == kOff ? "off" : "on";
+}
+
+std::string field_phrase(const FieldId& id, std::string_view label) {
+  using enum FieldKind;
+  if (!id.task.empty()) return '#' + std::string(label);
+  if (id.kind == kRole) return "The " + escaped(id.subject, kWordCharsMax) + " role";
+  if (id.kind == kTitle) return "The title";
+  if (id.kind == kSeverity) return "The severity";
+  if (id.kind == kLead) return "The lead";
+  if (id.kind == kPhase) return "The phase";
+  if (id.kind == kUpdate) return "The status update";
+  if (id.kind == kSnooze) return "The snooze";
+  return "The incident";
 }
 
 }  // namespace slack::incident

@@ -1,32 +1,47 @@
-// Phrases: the single pieces of an answer, in mrkdwn.
+// Small pieces of text that all views share. Results are markup unless stated otherwise.
 #pragma once
 
+#include <chrono>
+#include <cstddef>
 #include <string>
 #include <string_view>
+#include <vector>
 
-#include "slack/incident/model/decide.h"
+#include "crdt/base/instant.h"
+#include "slack/incident/model/field.h"
+#include "slack/incident/settings/settings.h"
 
 namespace slack::incident {
 
-// Who reads the answer, and how they call Muster.
-struct Audience {
-  std::string_view author;   // Slack user id: "you".
-  std::string_view command;  // "/ir", as it is called here.
-  bool split = false;        // Some peers are out of reach; say so.
-};
+// "1 task", "2 tasks".
+[[nodiscard]] std::string count_of(std::size_t count, std::string_view noun);
+// "a", "a and b", "a, b and c".
+[[nodiscard]] std::string listed(const std::vector<std::string>& items);
+[[nodiscard]] std::string capitalized(std::string text);
+// Escapes plain text and limits it to `chars_max` characters.
+[[nodiscard]] std::string escaped(std::string_view plain, std::size_t chars_max);
+// Shortens markup for use within a sentence, and puts it on one line.
+[[nodiscard]] std::string excerpt(std::string_view markup, std::size_t shown_max = 120);
+[[nodiscard]] std::string in_quotes(std::string_view markup, std::size_t shown_max = 120);
 
-// A user's key (command.h) or an author: "<@U1>", "<!subteam^S1>", "@name". What is no id is shown
-// as plain text, never as a mention.
+// A user, a group or a raw "@name". The empty user is "someone".
 [[nodiscard]] std::string mention(std::string_view user);
+[[nodiscard]] std::string channel_mention(std::string_view channel);
+// "`/ir list all`".
+[[nodiscard]] std::string typed(std::string_view command_name, std::string_view text);
 
-// "`/ir add ...`", as a piece of code that reads the same whatever `rest` holds.
-[[nodiscard]] std::string code(const Audience& audience, std::string_view rest);
+// "45 s", "12 min", "3 h 5 min", "2 d 4 h".
+[[nodiscard]] std::string duration_text(crdt::WallClock::duration duration);
+// "2026-03-01 14:05:09", in UTC. Plain text.
+[[nodiscard]] std::string utc_text(crdt::WallTime time);
+// A time that Slack shows in each reader's zone. This is mrkdwn, but not markup.
+[[nodiscard]] std::string local_time(crdt::WallTime time,
+                                     std::string_view format = "{date_short_pretty} {time}");
 
-// "!done", "“disk full”", "<@U1> assigned": a value as people read it.
-[[nodiscard]] std::string value_phrase(Subject subject, std::string_view user,
-                                       std::string_view value);
-
-// One sentence, such as "#3: you set !red; <@U2> set !done 8 s before. Kept: !red."
-[[nodiscard]] std::string notice_phrase(const Notice& notice, const Audience& audience);
+// "!red", "“disk full”", "SEV2", "<@U1> assigned".
+[[nodiscard]] std::string value_phrase(const FieldId& id, std::string_view value,
+                                       const Settings& settings);
+// "#3", "Severity". `label` is that of the field's task.
+[[nodiscard]] std::string field_phrase(const FieldId& id, std::string_view label);
 
 }  // namespace slack::incident

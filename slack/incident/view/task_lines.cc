@@ -3,67 +3,136 @@
 #include <algorithm>
 
 #include "slack/incident/view/phrases.h"
-#include "slack/outbound/mrkdwn.h"
 
 namespace slack::incident {
 namespace {
 
-constexpr std::size_t kPeopleShownMax = 10;  // Ten names of 80 characters beside such a text.
-constexpr std::size_t kRivalsShownMax = 4;   // More concurrent writers than a split has sides.
-constexpr std::string_view kUnknownStatusEmoji = "⚪";
-constexpr std::string_view kWarning = "⚠️";
+constexpr std::size_t kPeopleShownMax = 10;
+constexpr std::size_t kRivalsShownMax = 3;     // More than a partition usually has sides.
+constexpr std::size_t kConflictsShownMax = 4;  // Per task.
+constexpr std::size_t kRolesShownMax = 8;
 
-std::string people_phrase(const Task& task) {
-  std::string out;
-  std::size_t shown = 0;
-  std::size_t hidden = 0;
-  for (const Assignee& person : task.people) {
-    if (!person.assigned()) continue;
-    if (shown == kPeopleShownMax) {
-      ++hidden;
-      continue;
-    }
-    out.append(shown == 0 ? "" : ", ").append(mention(person.user));
-    ++shown;
+// `value_of` returns the value of one of the field's leaves.
+template <class ValueOf>
+std::string conflict_line(const FieldId& id, std::string_view label, const Field& field,
+                          const Settings& settings, ValueOf value_of) {
+  const auto by = [&](const crdt::Leaf& leaf) {
+    return value_phrase(id, value_of(leaf), settings) + " by " + mention(leaf.stamp.author);
+  };
+  std::string line = "⚠️ " + field_phrase(id, label) + " has " +
+                     count_of(field.rivals.size() + 1, "value") + ": " + by(*field.shown) +
+                     " (shown)";
+  for (std::size_t i = 0; i < std::min(field.rivals.size(), kRivalsShownMax); ++i) {
+    line.append(", ").append(by(*field.rivals[i]));
   }
-  if (hidden > 0) out += " and " + std::to_string(hidden) + " more";
-  return out;
+  return line + ". Set it again to choose one.";
 }
 
 }  // namespace
 
-std::string count_of(std::size_t count, std::string_view noun) {
-  return std::to_string(count) + ' ' + std::string(noun) + (count == 1 ? "" : "s");
-}
-
-std::string task_line(const Task& task, const StatusSet& statuses, std::size_t text_chars_max) {
-  const std::string_view name = task.status_name(statuses);
-  const Status* status = statuses.find(name);
-  constexpr std::size_t kMarksExpected = 64;  // Beside the text, so that most lines grow once.
+std::string assignees_phrase(const Task& task) {
   std::string out;
-  out.reserve(task.text.value().size() + kMarksExpected);
-  out.append(status == nullptr ? kUnknownStatusEmoji : std::string_view(status->emoji));
-  out.append(" *#").append(task.label()).append("* ");
-  append_shown(out, task.text.value(), text_chars_max);
-  out.append(" · ").append(value_phrase(Subject::kStatus, "", name));
-  const std::string people = people_phrase(task);
-  if (!people.empty()) out.append(" · ").append(people);
-  return out;
+  std::size_t count = 0;
+  for (const Assignee& person : task.people) {
+    if (!person.assigned() || ++count > kPeopleShownMax) continue;
+    out.append(out.empty() ? "" : ", ").append(mention(person.user));
+  }
+  if (count > kPeopleShownMax) out += " and " + std::to_string(count - kPeopleShownMax) + " more";
+  return count == 0 ? "unassigned" : out;
 }
 
-std::string conflict_line(const Task& task, Subject subject, std::string_view user,
-                          const Field& field) {
-  std::string out(kWarning);
-  out.append(" #").append(task.label()).append(" has ");
-  out.append(count_of(field.rivals.size() + 1, "value")).append(": ");
-  const auto by = [&](const crdt::Leaf& leaf) {
-    return value_phrase(subject, user, leaf.value) + " by " + mention(leaf.stamp.author);
-  };
-  out.append(by(*field.shown)).append(" (shown)");
-  for (std::size_t i = 0; i < std::min(field.rivals.size(), kRivalsShownMax); ++i) {
-    out.append(", ").append(by(*field.rivals[i]));
+std::string task_line(const Task& task, const Settings& settings, std::size_t text_chars_max) {
+  const std::string_view name = task.status_name(settings.statuses);
+  const Status* status = settings.statuses.find(name);
+  std::string out = task.removed ? "🗑️" : status == nullptr ? "⚪" : status->emoji;
+  out.reserve(task.text.value().size() + 96);
+  out.append(" *#").append(task.label()).append("* ");
+  out.append(excerpt(task.markup(), text_chars_max));
+  if (task.removed) return out.append(" · removed");
+  const std::string people = assignees_phrase(task);
+  // "!assigned · unassigned" would contradict itself.
+  if (name != "assigned" || people != "unassigned") {
+    out.append(" · ").append(value_phrase({FieldKind::kStatus}, name, settings));
   }
-  return out.append(". To settle it, set it again.");
+  return out.append(" · ").append(people);
+}
+
+std::vector<std::string> conflict_lines(const Task& task, const Settings& settings) {
+  std::vector<std::string> lines;
+  const auto add = [&](FieldKind kind, std::string_view user, const Field& field) {
+    if (!field.in_conflict() || lines.size() == kConflictsShownMax) return;
+    const FieldId id{kind, std::string(task.id), std::string(user)};
+    lines.push_back(conflict_line(id, task.label(), field, settings, [&](const crdt::Leaf& leaf) {
+      return kind == FieldKind::kText ? markup_of(leaf, task.markups) : leaf.value;
+    }));
+  };
+  add(FieldKind::kText, "", task.text);
+  add(FieldKind::kStatus, "", task.status);
+  for (const Assignee& person : task.people) add(FieldKind::kAssignee, person.user, person.field);
+  return lines;
+}
+
+std::vector<std::string> conflict_lines(const crdt::Document& document, const Settings& settings) {
+  std::vector<std::string> lines;
+  for (const Conflict& conflict : find_conflicts(document, "i/")) {
+    if (lines.size() == kConflictsShownMax) break;
+    lines.push_back(conflict_line(conflict.id, "", conflict.field, settings,
+                                  [](const crdt::Leaf& leaf) { return leaf.value; }));
+  }
+  return lines;
+}
+
+std::string incident_headline(const Incident& incident, const Settings& settings) {
+  std::string out = incident.resolved() ? "✅ *" : "🚨 *";
+  if (const std::string_view severity = incident.severity.value(); !severity.empty()) {
+    out += value_phrase({FieldKind::kSeverity}, severity, settings) + " · ";
+  }
+  const std::string_view title = incident.title.value();
+  return out + (title.empty() ? "Untitled incident" : excerpt(title, kTitleCharsMax)) + '*';
+}
+
+std::string incident_facts(const Incident& incident) {
+  std::string out = capitalized(escaped(incident.phase_name(), kRoleCharsMax));
+  if (incident.resolved()) {
+    out += " after " + duration_text(incident.phase.time() - incident.declared_at);
+  }
+  out +=
+      incident.lead.value().empty() ? " · No lead" : " · Lead: " + mention(incident.lead.value());
+  for (std::size_t i = 0; i < std::min(incident.roles.size(), kRolesShownMax); ++i) {
+    const auto& [role, user] = incident.roles[i];
+    out.append(" · ").append(capitalized(escaped(role, kRoleCharsMax)));
+    out.append(": ").append(mention(user));
+  }
+  return out + " · Declared " + local_time(incident.declared_at);
+}
+
+std::string update_line(const Incident& incident) {
+  if (incident.update.value().empty()) return {};
+  return "&gt; " + excerpt(incident.update.value(), 500) + " — " +
+         mention(incident.update.shown->stamp.author) + ", " + local_time(incident.update.time());
+}
+
+TaskCounts count_tasks(const TaskList& list, const StatusSet& statuses) {
+  TaskCounts counts;
+  for (const Task& task : list.tasks) {
+    if (task.removed) continue;
+    ++counts.known;
+    if (!task.finished(statuses)) ++counts.unfinished;
+  }
+  return counts;
+}
+
+std::string counts_headline(const TaskCounts& counts, bool resolved) {
+  if (counts.known == 0) return "No tasks yet";
+  if (counts.unfinished > 0 && resolved)
+    return '*' + count_of(counts.unfinished, "follow-up") + '*';
+  if (counts.unfinished > 0) {
+    return '*' + count_of(counts.unfinished, "unfinished task") + "* of " +
+           std::to_string(counts.known);
+  }
+  return counts.known == 1
+             ? "Nothing left to do: the only task is finished"
+             : "Nothing left to do: all " + count_of(counts.known, "task") + " are finished";
 }
 
 }  // namespace slack::incident

@@ -1,29 +1,44 @@
-// TaskLines: tasks as lines of mrkdwn, for answers and for the board.
+// The lines that show a task, an incident and their conflicts. Each is at most kLineCharsMax long.
 #pragma once
 
 #include <cstddef>
 #include <string>
 #include <string_view>
 
-#include "slack/incident/grammar/status_set.h"
-#include "slack/incident/model/decide.h"
+#include "slack/incident/model/incident.h"
 #include "slack/incident/model/tasks.h"
+#include "slack/incident/settings/settings.h"
 
 namespace slack::incident {
 
-// A list is for scanning: three lines on a phone.
-inline constexpr std::size_t kListedCharsMax = 300;
+inline constexpr std::size_t kListedCharsMax = 300;  // Of a task's text in a list.
 
-// "3 tasks", "1 task".
-[[nodiscard]] std::string count_of(std::size_t count, std::string_view noun);
+// "🔴 *#3* disk full · !red · <@U1>". REQUIRES text_chars_max <= 1000.
+[[nodiscard]] std::string task_line(const Task& task, const Settings& settings,
+                                    std::size_t text_chars_max = kListedCharsMax);
+// "<@U1>, <@U2>" or "unassigned".
+[[nodiscard]] std::string assignees_phrase(const Task& task);
 
-// "🔴 *#3* disk full on db-3 · !red · <@U1>"
-[[nodiscard]] std::string task_line(const Task& task, const StatusSet& statuses,
-                                    std::size_t text_chars_max);
+// Returns one line for each of the task's fields that is in conflict, up to a limit.
+[[nodiscard]] std::vector<std::string> conflict_lines(const Task& task, const Settings& settings);
+// The same for the incident's own fields.
+[[nodiscard]] std::vector<std::string> conflict_lines(const crdt::Document& document,
+                                                      const Settings& settings);
 
-// "⚠️ #3 has two values: !done by <@U2> (shown), !red by <@U1>. To settle it, set it again."
-// REQUIRES a field in conflict; `user` names it where it is an assignee's.
-[[nodiscard]] std::string conflict_line(const Task& task, Subject subject, std::string_view user,
-                                        const Field& field);
+// "🚨 *SEV2 · Checkout is down*". REQUIRES a declared incident, as do the next two.
+[[nodiscard]] std::string incident_headline(const Incident& incident, const Settings& settings);
+// "Investigating · Lead: <@U1> · Declared today 14:05".
+[[nodiscard]] std::string incident_facts(const Incident& incident);
+// The latest status update with its author and time, or "" if there is none.
+[[nodiscard]] std::string update_line(const Incident& incident);
+
+struct TaskCounts {
+  std::size_t known = 0;  // Without removed tasks.
+  std::size_t unfinished = 0;
+};
+
+[[nodiscard]] TaskCounts count_tasks(const TaskList& list, const StatusSet& statuses);
+// "*2 unfinished tasks* of 5". The unfinished tasks of a resolved incident are its follow-ups.
+[[nodiscard]] std::string counts_headline(const TaskCounts& counts, bool resolved);
 
 }  // namespace slack::incident

@@ -77,7 +77,7 @@ TEST_F(AdminForget, AChannelIsGoneEverywhereDownToItsRowsAndOthersAreNot) {
   cluster.pass(2min);
   for (std::size_t node = 0; node < 3; ++node) {
     EXPECT_THAT(all_of(node), Not(HasSubstr("secret")));
-    EXPECT_EQ(status(node)["records"], 2);
+    EXPECT_EQ(status(node)["records"], 3);
     EXPECT_EQ(status(node)["retention"]["forgotten"], 1);
     EXPECT_EQ(status(node)["counters"]["compared_differed"], 0);
     EXPECT_EQ(status(node)["state_hash"], status(0)["state_hash"]);
@@ -177,7 +177,7 @@ TEST_F(AdminForget, TheChannelIsUsedOnAsIfItWereNewButForItsNumbers) {
   ASSERT_TRUE(cluster.settle());
   cluster.pass(1min);
   EXPECT_THAT(cluster.type(2, "list"), HasSubstr("#2"));
-  EXPECT_EQ(status(2)["records"], 2);
+  EXPECT_EQ(status(2)["records"], 3);
 }
 
 TEST_F(AdminForget, AnImportOfWhatWasHeldBeforeBringsNothingBack) {

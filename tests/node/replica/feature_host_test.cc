@@ -34,7 +34,7 @@ class Tally final : public slack::Feature {
     return {.name = "tally",
             .commands = {{"/tally"}},
             .action_prefixes = {"tally:"},
-            .events = {"reaction_added"},
+            .events = {"emoji_changed"},
             .key_prefixes = {"tally/"},
             .counters = {{"tallies", "Requests tallied."}}};
   }
@@ -120,7 +120,7 @@ TEST(FeatureHost, RoutesByManifestAndHandlesEachRequestOnceAcrossPeers) {
   for (const std::size_t node : {0U, 1U}) {
     EXPECT_THAT(slash(work, node, "tally", 1), HasSubstr("count 1"));
     EXPECT_THAT(slash(work, node, "renamed", 2), HasSubstr("Added"));
-    EXPECT_EQ(send_event(work, node, "reaction_added"), 200);
+    EXPECT_EQ(send_event(work, node, "emoji_changed"), 200);
     EXPECT_EQ(send_event(work, node, "user_change"), 200);
     send_press(work, node, "tally:up");
     send_press(work, node, "other");
@@ -173,7 +173,7 @@ TEST(FeatureHost, GivesWorkToTheOnlyPeerThatHasTheFeature) {
     work.cluster.pass(2s);
     EXPECT_EQ(probe.calls_completed, 1);
     json status = json::parse(work.cluster.ask(0, ReplicaCluster::get("/status")).body);
-    EXPECT_EQ(status["features"], json({{"board", 1}, {"incident", 1}}));
+    EXPECT_EQ(status["features"], json({{"board", 2}, {"incident", 2}, {"notices", 1}}));
     EXPECT_EQ(status["peers"][1]["features"]["tally"], 1);
   }
 }

@@ -83,8 +83,10 @@ TEST(BoardButtons, SayNothingMoreWhileSlackWantsToHearNothing) {
   work.cluster.ask(0, second);
   EXPECT_EQ(work.slack.count("chat.postEphemeral"), 1u);
   work.cluster.pass(11s);
-  work.cluster.ask(0, third);
   EXPECT_EQ(work.slack.count("chat.postEphemeral"), 2u);
+  work.cluster.pass(11s);
+  work.cluster.ask(0, third);
+  EXPECT_EQ(work.slack.count("chat.postEphemeral"), 3u);
 }
 
 TEST(BoardButtons, WaitForWhatTheBoardShowsAndThePeerHasNotHeardOf) {

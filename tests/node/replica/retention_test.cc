@@ -72,12 +72,12 @@ TEST_F(ReplicaRetention, WhatIsOlderGoesFromEveryPeerAndTheTasksStay) {
   cluster.type(0, "add disk full");
   pass(8min);
   cluster.type(1, "add router down");
-  EXPECT_EQ(rows(2), 4u);
+  EXPECT_EQ(rows(2), 6u);
   pass(5min);
   for (std::size_t node = 0; node < 3; ++node) {
-    EXPECT_EQ(rows(node), 2u) << "a timeline record and an answer, of the second task";
-    EXPECT_EQ(status(node)["records"], 2);
-    EXPECT_EQ(status(node)["counters"]["records_purged"], 2);
+    EXPECT_EQ(rows(node), 3u) << "two timeline records and an answer, of the second task";
+    EXPECT_EQ(status(node)["records"], 3);
+    EXPECT_EQ(status(node)["counters"]["records_purged"], 3);
     EXPECT_FALSE(status(node)["retention"].contains("waits_for"));
     EXPECT_EQ(status(node)["counters"]["compared_differed"], 0) << "nobody tells of it again";
     EXPECT_THAT(cluster.type(node, "list"), HasSubstr("disk full"));
@@ -90,7 +90,7 @@ TEST_F(ReplicaRetention, WhileAPeerIsAwayNothingGoesAndTheOthersSayWhom) {
   pass(1min);
   cluster.crash(2);
   pass(15min);
-  EXPECT_EQ(rows(0), 2u);
+  EXPECT_EQ(rows(0), 3u);
   EXPECT_THAT(status(0)["retention"]["waits_for"], ElementsAre("c"));
   EXPECT_THAT(status(1)["retention"]["waits_for"], ElementsAre("c"));
   cluster.start(2);
@@ -108,10 +108,10 @@ TEST_F(ReplicaRetention, WhatAPeerBringsBackIsWithEverybodyBeforeItGoes) {
   cluster.type(2, "add typed alone");
   pass(15min);
   EXPECT_EQ(rows(0), 0u);
-  EXPECT_EQ(rows(2), 2u);
+  EXPECT_EQ(rows(2), 3u);
   cluster.heal();
   ASSERT_TRUE(cluster.settle());
-  EXPECT_EQ(rows(0), 2u);
+  EXPECT_EQ(rows(0), 3u);
   pass(4min);
   for (std::size_t node = 0; node < 3; ++node) {
     EXPECT_EQ(rows(node), 0u);
@@ -123,14 +123,14 @@ TEST_F(ReplicaRetention, ClocksThatAreYearsAheadMakeNothingYoungGo) {
   cluster.type(0, "add disk full");
   for (std::size_t node = 0; node < 3; ++node) cluster.set_ahead(node, 24h * 3650);
   pass(6min);
-  EXPECT_EQ(rows(0), 2u);
-  EXPECT_EQ(rows(2), 2u);
+  EXPECT_EQ(rows(0), 3u);
+  EXPECT_EQ(rows(2), 3u);
 }
 
 TEST_F(ReplicaRetention, WithoutARequestOfSlacksNobodyKnowsTheTimeAndNothingGoes) {
   cluster.type(0, "add disk full");
   cluster.pass(30min);
-  EXPECT_EQ(rows(0), 2u);
+  EXPECT_EQ(rows(0), 3u);
   pass(3min);
   EXPECT_EQ(rows(0), 0u);
 }
@@ -161,7 +161,7 @@ TEST(ReplicaRetentionTime, ASlipInOneConfigurationTakesNothingThatOthersKeep) {
     cluster.pass(1h);
   }
   const json status = json::parse(cluster.ask(0, ReplicaCluster::get("/status")).body);
-  EXPECT_EQ(status["records"], 2);
+  EXPECT_EQ(status["records"], 3);
 }
 
 TEST(ReplicaRetentionTime, RequestsThatComeToOnePeerAloneAreEnough) {
@@ -198,7 +198,7 @@ TEST_F(ReplicaRetention, AHorizonYoungerThanAnybodyMayAskForIsRefusedFromPushesA
   ASSERT_EQ(forget_all_at(2, 1), 200);
   cluster.pass(3s);
   for (std::size_t node = 0; node < 2; ++node) {
-    EXPECT_EQ(status(node)["records"], 2) << "the push";
+    EXPECT_EQ(status(node)["records"], 3) << "the push";
     EXPECT_FALSE(status(node)["retention"].contains("since"));
     EXPECT_GT(status(node)["peers"][1]["lies"], 0);
     EXPECT_THAT(status(node)["roster_refused"].dump(),
@@ -207,7 +207,7 @@ TEST_F(ReplicaRetention, AHorizonYoungerThanAnybodyMayAskForIsRefusedFromPushesA
   const auto before = status(0)["peers"][1]["lies"].get<int>();
   cluster.pass(1min);
   EXPECT_GT(status(0)["peers"][1]["lies"], before) << "the scans of later links";
-  EXPECT_EQ(status(0)["records"], 2);
+  EXPECT_EQ(status(0)["records"], 3);
   cluster.type(0, "add router down");
   EXPECT_THAT(cluster.type(1, "list"), HasSubstr("router down")) << "the others go on";
 }

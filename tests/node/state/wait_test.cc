@@ -70,16 +70,16 @@ TEST_F(WaitTest, AForgedRosterEntryInAFileIsRefusedAndNothingIsImported) {
   lines.push_back(json::parse(node::to_line(forged)));
   const node::HttpReply reply = cluster.ask(0, import_request("", lines));
   EXPECT_EQ(reply.status, 400);
-  EXPECT_THAT(reply.body, HasSubstr("entry 4 of lines: a roster entry"));
+  EXPECT_THAT(reply.body, HasSubstr("entry 5 of lines: a roster entry"));
   EXPECT_THAT(reply.body, HasSubstr("nothing was imported"));
   lines.erase(lines.size() - 1);
-  EXPECT_EQ(ask("")["changed"], 3);
+  EXPECT_EQ(ask("")["changed"], 4);
 }
 
 TEST_F(WaitTest, AllIsEveryPeerDurablyAndTheImportIsEverywhereByThen) {
   const json answer = ask("?wait=all&timeout=2s");
-  EXPECT_EQ(answer["lines"], 3);
-  EXPECT_EQ(answer["changed"], 3);
+  EXPECT_EQ(answer["lines"], 4);
+  EXPECT_EQ(answer["changed"], 4);
   EXPECT_EQ(answer["wait"]["satisfied"], true);
   EXPECT_EQ(answer["wait"]["durable_on"].size(), 3U);
   EXPECT_THAT(cluster.type(1, "list"), HasSubstr("disk full"));
@@ -114,7 +114,7 @@ TEST_F(WaitTest, WhatCannotBeWaitedForIsRefusedBeforeAnythingIsStored) {
     const node::HttpReply reply = cluster.ask(0, import_request(query, lines));
     EXPECT_EQ(reply.status, 400) << query;
   }
-  EXPECT_EQ(ask("")["changed"], 3);
+  EXPECT_EQ(ask("")["changed"], 4);
 }
 
 TEST_F(WaitTest, OneBadLineAndNothingIsImported) {
@@ -122,8 +122,8 @@ TEST_F(WaitTest, OneBadLineAndNothingIsImported) {
   bad.push_back({{"record", ""}, {"value", "v"}});
   const node::HttpReply reply = cluster.ask(0, import_request("", bad));
   EXPECT_EQ(reply.status, 400);
-  EXPECT_THAT(reply.body, HasSubstr("entry 4 of lines"));
-  EXPECT_EQ(ask("")["changed"], 3);
+  EXPECT_THAT(reply.body, HasSubstr("entry 5 of lines"));
+  EXPECT_EQ(ask("")["changed"], 4);
 }
 
 TEST_F(WaitTest, AReaderMayNotImport) {

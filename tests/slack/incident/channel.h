@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -50,10 +51,12 @@ class Channel {
     context.now = crdt::WallTime(std::chrono::seconds(typed.at));
     context.letter = letter_;
     context.split = split;
+    context.timeline = &timeline;
     slack::HandlerResult result = slack::handle(request_of(typed), document, context);
     if (result.delta) {
       EXPECT_EQ(document.apply(*result.delta), crdt::Applied::kApplied);
       deltas.push_back(*result.delta);
+      timeline.insert(timeline.end(), {result.entry, result.activity});
     }
     return result;
   }
@@ -67,6 +70,9 @@ class Channel {
   void pull(const Channel& other) {
     const auto brought = document.merge(other.document.fragment(document.context()));
     EXPECT_TRUE(brought.has_value());
+    for (const crdt::Bytes& record : other.timeline) {
+      if (std::ranges::count(timeline, record) == 0) timeline.push_back(record);
+    }
   }
 
   // One line per task, as people see them: "7a red disk full [U1 @ann]".
@@ -82,6 +88,7 @@ class Channel {
         if (person.assigned()) people.append(people.empty() ? "" : " ").append(person.user);
       }
       line += people + ']';
+      if (task.removed) line += " removed";
       if (task.in_conflict()) line += " contested";
       lines.push_back(line);
     }
@@ -90,6 +97,7 @@ class Channel {
 
   crdt::Document document;
   std::vector<crdt::Delta> deltas;
+  std::vector<crdt::Bytes> timeline;
   bool split = false;
 
  private:

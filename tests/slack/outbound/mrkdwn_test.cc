@@ -43,9 +43,8 @@ RC_GTEST_PROP(Mrkdwn, NeverLeavesABareBracket, (std::string text)) {
 TEST(Mrkdwn, ReadsReferencesAsPeopleDo) {
   EXPECT_EQ(plain_text("ask <@U1|ann> &amp; <@U2> in <#C1|general>"), "ask @ann & @U2 in #general");
   EXPECT_EQ(plain_text("<!channel> <!here|here> <!subteam^S1|@ops> <!subteam^S2>"),
-            "@channel @here @ops @subteam^S2");
+            "@channel @here @ops @S2");
   EXPECT_EQ(plain_text("<https://a.b/?x=1&amp;y=2>"), "https://a.b/?x=1&y=2");
-  EXPECT_EQ(plain_text("<http://a.b|a.b> <mailto:x@y.z|x@y.z>"), "http://a.b mailto:x@y.z");
   EXPECT_EQ(plain_text("<https://evil.example|https://good.example>"),
             "https://good.example (https://evil.example)");
   EXPECT_EQ(plain_text("&lt;!channel&gt; stays harmless"), "<!channel> stays harmless");
@@ -83,23 +82,18 @@ RC_GTEST_PROP(Mrkdwn, CutsToAtMostWhatWasAsked, (std::string text)) {
   if (utf8_length(escape(text)) <= max) RC_ASSERT(out == escape(text));
 }
 
-TEST(Mrkdwn, ShowsIdsAsMentionsAndNothingElse) {
-  const auto shown = [](std::string_view plain, std::size_t chars_max = 300) {
-    std::string out;
-    append_shown(out, plain, chars_max);
-    return out;
-  };
-  EXPECT_EQ(shown("@U012AB3CD, (#C012AB3CD) & @W012AB3CD"),
-            "<@U012AB3CD>, (<#C012AB3CD>) &amp; <@W012AB3CD>");
-  for (const std::string_view text : {"@U0ANN", "@UNDERSTOOD", "a@U012AB3CD", "@U012AB3CDx", "#42",
-                                      "@", "#", "@S012AB3CD", "#U012AB3CD", "@U012AB3é"}) {
-    EXPECT_EQ(shown(text), text);
+TEST(Mrkdwn, ReadsALinkThatSlackAddedAsItWasTyped) {
+  EXPECT_EQ(plain_text("<http://db3.example.com|db3.example.com>"), "db3.example.com");
+  EXPECT_EQ(plain_text("<mailto:noc@example.com|noc@example.com>"), "noc@example.com");
+  EXPECT_EQ(plain_text("<tel:5550100123|555-010-0123>"), "555-010-0123");
+  EXPECT_EQ(plain_text("<tel:5550100123|555-010-0199>"), "555-010-0199 (tel:5550100123)");
+}
+
+TEST(Mrkdwn, RecognizesIds) {
+  EXPECT_TRUE(looks_like_id("U012AB3CD", "UW"));
+  for (const std::string_view text : {"", "U0ANN", "UNDERSTOOD", "U012AB3CDx", "C012AB3CD"}) {
+    EXPECT_FALSE(looks_like_id(text, "UW")) << text;
   }
-  // An id that was cut is nobody's.
-  EXPECT_EQ(shown("@U012AB3CD456 @U012AB3CD456", 11), "@U012AB3CD…");
-  std::string many;
-  for (std::size_t i = 0; i < 2 * kIdsShownMax; ++i) many += "@U012AB3CD ";
-  EXPECT_EQ(shown(many).size(), many.size() + 2 * kIdsShownMax);
 }
 
 TEST(JsonWriter, WritesWhatItIsTold) {

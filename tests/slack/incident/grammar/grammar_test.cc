@@ -1,418 +1,438 @@
 #include "slack/incident/grammar/grammar.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
-#include <rapidcheck/gtest.h>
 
-#include <algorithm>
+#include <fstream>
+#include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
-namespace slack::incident {
+#include "tests/slack/incident/grammar/parse_laws.h"
+#include "tests/support/places.h"
+
+namespace slack::incident::grammar_cases {
 namespace {
 
-Command read(std::string_view text) { return parse(text, StatusSet::standard()); }
+using Inputs = std::vector<std::string>;
+using Parsed = std::vector<Command>;
 
-// The doubt that `text` raises; fails the test where it raises none.
-Ask ask(std::string_view text) {
-  const Command command = read(text);
-  const Ask* found = std::get_if<Ask>(&command);
-  EXPECT_NE(found, nullptr) << text << " was taken for " << verb_of(command);
-  return found == nullptr ? Ask{} : *found;
+Parsed parsed(std::string_view text) { return parse(text, tests::three_tasks()); }
+
+std::string input_or_ask(const Command& command) {
+  return std::holds_alternative<Ask>(command) ? "ask" : to_text(command);
 }
 
-using Names = std::vector<std::string>;
-
-TEST(Grammar, ReadsNothingAsTheBoard) {
-  EXPECT_EQ(read(""), Command(Board{}));
-  EXPECT_EQ(read(" \t\n "), Command(Board{}));
-}
-
-TEST(Grammar, AddsWithAVerbAPlusOrBareText) {
-  const Command expected = Add{"disk full on db-3", {}, std::nullopt};
-  EXPECT_EQ(read("add disk full on db-3"), expected);
-  EXPECT_EQ(read("ADD   disk full on db-3 "), expected);
-  EXPECT_EQ(read("+ disk full on db-3"), expected);
-  EXPECT_EQ(read("disk full on db-3"), expected);
-}
-
-TEST(Grammar, TakesUsersAndAStatusFromTheEnd) {
-  EXPECT_EQ(read("add disk full <@U1|ann> <@W2> !red"),
-            Command(Add{"disk full", {"U1", "W2"}, "red"}));
-  EXPECT_EQ(read("add disk full !RED @ann, <!subteam^S1|@ops> me"),
-            Command(Add{"disk full", {"@ann", "S1", "me"}, "red"}));
-  EXPECT_EQ(read("add <@U1|ann> fixes <#C1|db>"), Command(Add{"@ann fixes #db", {}, std::nullopt}));
-}
-
-TEST(Grammar, KeepsWordsThatOnlyLookLikeMarks) {
-  for (const std::string_view text : {"wow !", "wow !!", "a != b", "ping @here", "ping <!channel>",
-                                      "restart :fire:", "mail ann@example.com", "wait !?"}) {
-    const Command command = read(std::string("add ") + std::string(text));
-    const Add* add = std::get_if<Add>(&command);
-    ASSERT_NE(add, nullptr) << text;
-    EXPECT_TRUE(add->users.empty() && !add->status) << text;
+void expect_command(const Inputs& inputs, const Command& command) {
+  for (const std::string& text : inputs) {
+    const Parsed commands = parsed(text);
+    EXPECT_TRUE(commands == Parsed{command})
+        << text << " was read as " << input_or_ask(commands.front());
   }
 }
 
-TEST(Grammar, TakesQuotedWordsLiterally) {
-  EXPECT_EQ(read("add \"an !unknown error\" @ann"),
-            Command(Add{"\"an !unknown error\"", {"@ann"}, std::nullopt}));
-  EXPECT_EQ(read("add “call @ann” !red"), Command(Add{"“call @ann”", {}, "red"}));
-  EXPECT_EQ(read("\"done 3\""), Command(Add{"\"done 3\"", {}, std::nullopt}));
-  EXPECT_EQ(read("add say \"a \"b\" c\" me"),
-            Command(Add{"say \"a \"b\" c\"", {"me"}, std::nullopt}));
-  EXPECT_EQ(read("add 5\" disk !red"), Command(Add{"5\" disk", {}, "red"}));
-  EXPECT_EQ(read("add \"never closed !red"), Command(Add{"\"never closed", {}, "red"}));
+// Each input becomes a task with exactly that text.
+void expect_tasks(const Inputs& inputs) {
+  for (const std::string& text : inputs) expect_command({text}, Add{text});
 }
 
-TEST(Grammar, UpdatesATaskByItsNumber) {
-  EXPECT_EQ(read("3 !done"), Command(Update{{3, 0}, std::nullopt, {}, {}, "done"}));
-  EXPECT_EQ(read("#3 !d"), Command(Update{{3, 0}, std::nullopt, {}, {}, "done"}));
-  EXPECT_EQ(read("7B @ann -@bob"), Command(Update{{7, 'b'}, std::nullopt, {"@ann"}, {"@bob"}, {}}));
-  EXPECT_EQ(read("3 -<@U1|ann> -me"), Command(Update{{3, 0}, std::nullopt, {}, {"U1", "me"}, {}}));
+// The commands that `text` offers. Fails the test if it does not ask.
+Inputs offered(std::string_view text, const Vocabulary& vocabulary = tests::three_tasks()) {
+  const Command command = parse(text, vocabulary).front();
+  const Ask* ask = std::get_if<Ask>(&command);
+  EXPECT_NE(ask, nullptr) << text << " was read as " << to_text(command);
+  Inputs commands;
+  for (const Choice& choice : ask == nullptr ? Ask{}.choices : ask->choices)
+    commands.push_back(choice.command);
+  return commands;
 }
 
-TEST(Grammar, WritesANewTextBehindAColon) {
-  const Command expected = Update{{3, 0}, "new text", {}, {}, {}};
-  EXPECT_EQ(read("3: new text"), expected);
-  EXPECT_EQ(read("3:new text"), expected);
-  EXPECT_EQ(read("3 : new text"), expected);
-  EXPECT_EQ(read("3 :new text"), expected);
-  EXPECT_EQ(read("3 !red : new text -@bob @ann"),
-            Command(Update{{3, 0}, "new text", {"@ann"}, {"@bob"}, "red"}));
-}
-
-TEST(Grammar, ListsByScopePersonAndStatus) {
-  EXPECT_EQ(read("list"), Command(List{}));
-  EXPECT_EQ(read("ls all"), Command(List{Scope::kAll, {}, {}}));
-  EXPECT_EQ(read("list finished"), Command(List{Scope::kFinished, {}, {}}));
-  EXPECT_EQ(read("List Mine !red !yel"), Command(List{Scope::kMine, {}, {"red", "yellow"}}));
-  EXPECT_EQ(read("list <@U1|ann> me"), Command(List{Scope::kUnfinished, {"U1", "me"}, {}}));
-}
-
-TEST(Grammar, ListsWithoutAVerbWhereNothingElseCouldBeMeant) {
-  EXPECT_EQ(read("all"), Command(List{Scope::kAll, {}, {}}));
-  EXPECT_EQ(read("Finished"), Command(List{Scope::kFinished, {}, {}}));
-  EXPECT_EQ(read("mine !red"), Command(List{Scope::kMine, {}, {"red"}}));
-  EXPECT_EQ(read("<@U1|ann> !y"), Command(List{Scope::kUnfinished, {"U1"}, {"yellow"}}));
-  EXPECT_EQ(read("me"), Command(List{Scope::kUnfinished, {"me"}, {}}));
-  EXPECT_EQ(read("all hosts are down"), Command(Add{"all hosts are down", {}, {}}));
-  EXPECT_EQ(read("finished too early <@U1>"), Command(Add{"finished too early", {"U1"}, {}}));
-  EXPECT_EQ(ask("all done").suggestions, (Names{"list !done", "add all done"}));
-  EXPECT_EQ(ask("mine all").suggestions.front(), "list all");
-  EXPECT_EQ(ask("!rde").doubt, Doubt::kUnknownStatus);
-  EXPECT_EQ(ask("-<@U1|ann>").suggestions, Names{"3 -@ann"});
-}
-
-TEST(Grammar, FinishesOneTaskOrSeveral) {
-  EXPECT_EQ(read("done 3"), Command(Finish{FinishVerb::kDone, {{3, 0}}}));
-  EXPECT_EQ(read("close #3 7a"), Command(Finish{FinishVerb::kDone, {{3, 0}, {7, 'a'}}}));
-  EXPECT_EQ(read("take 3, 4,5 3"), Command(Finish{FinishVerb::kTake, {{3, 0}, {4, 0}, {5, 0}}}));
-  EXPECT_EQ(read("drop 1"), Command(Finish{FinishVerb::kDrop, {{1, 0}}}));
-  EXPECT_EQ(read("reopen 1"), Command(Finish{FinishVerb::kReopen, {{1, 0}}}));
-  EXPECT_EQ(read("cancel 1"), Command(Finish{FinishVerb::kCancel, {{1, 0}}}));
-}
-
-TEST(Grammar, KnowsStatusesByUniquePrefixAndBothSpellings) {
-  EXPECT_EQ(read("3 !C"), Command(Update{{3, 0}, std::nullopt, {}, {}, "canceled"}));
-  EXPECT_EQ(read("3 !cancelled"), Command(Update{{3, 0}, std::nullopt, {}, {}, "canceled"}));
-  EXPECT_EQ(read("3 !Yel,"), Command(Update{{3, 0}, std::nullopt, {}, {}, "yellow"}));
-}
-
-TEST(Grammar, AsksWhichStatusAnAmbiguousPrefixMeans) {
-  auto set = StatusSet::make({{"open", "o", false, {}},
-                              {"done", "d", true, {}},
-                              {"doing", "g", false, {}},
-                              {"canceled", "c", true, {}}});
-  ASSERT_TRUE(set.has_value());
-  const Command command = parse("3 !do", *set);
-  ASSERT_TRUE(std::holds_alternative<Ask>(command));
-  EXPECT_EQ(std::get<Ask>(command).doubt, Doubt::kAmbiguousStatus);
-  EXPECT_EQ(parse("3 !done", *set), Command(Update{{3, 0}, std::nullopt, {}, {}, "done"}));
-}
-
-TEST(Grammar, AsksAboutAStatusThatNobodyKnows) {
-  EXPECT_EQ(ask("3 !rde").doubt, Doubt::kUnknownStatus);
-  EXPECT_EQ(ask("add disk full !rde").doubt, Doubt::kUnknownStatus);
-  EXPECT_EQ(ask("list !rde").doubt, Doubt::kUnknownStatus);
-  const Ask inside = ask("an !unknown error");
-  EXPECT_EQ(inside.doubt, Doubt::kUnknownStatus);
-  EXPECT_EQ(inside.suggestions, Names{"add \"an !unknown error\""});
-  EXPECT_EQ(ask("add watch !red lights").doubt, Doubt::kMisplacedStatus);
-  EXPECT_EQ(ask("3 !red !green").doubt, Doubt::kTwoStatuses);
-}
-
-TEST(Grammar, AsksWhetherANumberBeforeProseIsATask) {
-  const Ask found = ask("12 hosts are down");
-  EXPECT_EQ(found.doubt, Doubt::kNumberThenProse);
-  EXPECT_EQ(found.suggestions, (Names{"add 12 hosts are down", "12: hosts are down"}));
-  EXPECT_EQ(ask("3 done").suggestions, (Names{"3 !done", "add 3 done", "3: done"}));
-  EXPECT_EQ(ask("#7b Take").suggestions, (Names{"take 7b", "add #7b Take", "7b: Take"}));
-  for (const std::string_view text : {"3 done", "3 !done now", "500s everywhere", "10:30 deploy",
-                                      "3 \"!done\"", "3 :fire: alarm"}) {
-    EXPECT_EQ(ask(text).doubt, Doubt::kNumberThenProse) << text;
-  }
-  EXPECT_EQ(read("add 12 hosts are down"), Command(Add{"12 hosts are down", {}, {}}));
-}
-
-TEST(Grammar, AsksAboutNumbersThatNoTaskCanHave) {
-  for (const std::string_view text :
-       {"-1 !done", "+1", "#0", "#0 !done", "0: new text", "0 hosts are up", "000 @ann",
-        "1000000000 !done", "2147483648 !done", "4294967297 !done", "18446744073709551617 !red",
-        "#99999999999", "99999999999a @ann", "3,4 !done", "#3,#4 !done", "1-3 me", "#-1: text",
-        "1.5 hours left"}) {
-    EXPECT_EQ(ask(text).doubt, Doubt::kNoTaskNumber) << text;
-  }
-  EXPECT_EQ(ask("-1 !done").suggestions, (Names{"list", "add -1 !done"}));
-  for (const std::string_view text : {"done 0", "done -1", "take 2147483648"}) {
-    EXPECT_EQ(ask(text).doubt, Doubt::kVerbThenProse) << text;
-  }
-  EXPECT_EQ(read("999999999 !done"), Command(Update{{999'999'999, 0}, {}, {}, {}, "done"}));
-  EXPECT_EQ(read("10.0.0.3 is down"), Command(Add{"10.0.0.3 is down", {}, {}}));
-  EXPECT_EQ(read("5% of hosts"), Command(Add{"5% of hosts", {}, {}}));
-  EXPECT_EQ(read("-- is it over?"), Command(Add{"-- is it over?", {}, {}}));
-}
-
-TEST(Grammar, AsksWhetherMeIsAPersonOrThePartOfASentence) {
-  const Ask found = ask("add call me !red");
-  EXPECT_EQ(found.doubt, Doubt::kMeInProse);
-  EXPECT_EQ(found.suggestions, (Names{"add call @me !red", "add \"call me\" !red"}));
-  for (const std::string_view text : {"ask the DBA to call Me", "send it to me, @ann", "page me"}) {
-    EXPECT_EQ(ask(text).doubt, Doubt::kMeInProse) << text;
-  }
-  EXPECT_EQ(ask("3: call me").suggestions, (Names{"3: call @me", "3: \"call me\""}));
-  for (const std::string& suggestion : found.suggestions) {
-    EXPECT_TRUE(std::holds_alternative<Add>(read(suggestion))) << suggestion;
-  }
-  EXPECT_EQ(read("add disk full me"), Command(Add{"disk full", {"me"}, {}}));
-  EXPECT_EQ(read("add call @me"), Command(Add{"call", {"me"}, {}}));
-  EXPECT_EQ(read("add call @ann me"), Command(Add{"call", {"@ann", "me"}, {}}));
-}
-
-TEST(Grammar, AsksAboutVerbsMistypedByOneLetter) {
-  for (const std::string_view text :
-       {"lst", "lsit", "lisst", "dne 3", "doen 3", "tkae 3", "hlep", "ad", "ad disk full",
-        "adde disk full", "cancle 3", "reopn 3", "clsoe 4"}) {
-    EXPECT_EQ(ask(text).doubt, Doubt::kTypo) << text;
-  }
-  EXPECT_EQ(ask("lst mine").suggestions, (Names{"list mine", "add lst mine"}));
-}
-
-TEST(Grammar, AsksAboutLoneWordsThatReadAsCommands) {
-  EXPECT_EQ(ask("tasks").suggestions, (Names{"list", "add tasks"}));
-  EXPECT_EQ(ask("mnie").suggestions, (Names{"list mine", "add mnie"}));
-  EXPECT_EQ(ask("finised <@U1|ann>").suggestions.front(), "list finished @ann");
-  EXPECT_EQ(ask("red").suggestions, (Names{"list !red", "add red"}));
-  EXPECT_EQ(ask("sl").suggestions.front(), "ls");
-  EXPECT_EQ(ask("udno").doubt, Doubt::kUnknownVerb);
-  EXPECT_EQ(ask("open 3").suggestions.front(), "reopen 3");
-  for (const std::string_view text : {"tasks pile up", "red light in rack 3", "fall back to b",
-                                      "load is high", "open port 22", "show errors in the ui"}) {
-    EXPECT_EQ(read(text), Command(Add{std::string(text), {}, {}})) << text;
+// Pairs of an input and the first command that it offers.
+void expect_offers(const std::vector<std::pair<std::string, std::string>>& cases) {
+  for (const auto& [text, command] : cases) {
+    const Inputs commands = offered(text);
+    EXPECT_EQ(commands.empty() ? "" : commands.front(), command) << text;
   }
 }
 
-TEST(Grammar, AddsOrdinaryWordsThatHappenToLookLikeTypos) {
-  EXPECT_EQ(read("lost connection to db-3"), Command(Add{"lost connection to db-3", {}, {}}));
-  EXPECT_EQ(read("AD is down"), Command(Add{"AD is down", {}, {}}));  // Active Directory.
-  EXPECT_EQ(read("make sure that backups run"), Command(Add{"make sure that backups run", {}, {}}));
-  EXPECT_EQ(ask("lost").doubt, Doubt::kTypo);
+std::string repeated(std::string_view text, std::size_t count) {
+  std::string out;
+  while (count-- > 0) out += text;
+  return out;
 }
 
-TEST(Grammar, AsksWhenAVerbLacksWhatItNeeds) {
-  EXPECT_EQ(ask("done").doubt, Doubt::kNoReference);
-  EXPECT_EQ(ask("take").doubt, Doubt::kNoReference);
-  EXPECT_EQ(ask("add").doubt, Doubt::kNoText);
-  EXPECT_EQ(ask("add !red @ann").doubt, Doubt::kNoText);
-  EXPECT_EQ(ask("3").doubt, Doubt::kNoChange);
-  EXPECT_EQ(ask("3:").doubt, Doubt::kNoText);
+// The samples and their expected results are model-labelled.
+TEST(Grammar, ReadsTheSampleInputs) {
+  std::ifstream file(tests::source_dir() + "/tests/slack/incident/grammar/typed_commands.jsonl");
+  int count = 0;
+  for (std::string line; std::getline(file, line); ++count) {
+    const auto row = nlohmann::json::parse(line);
+    const std::string text = row.at("text");
+    EXPECT_EQ(tests::broken_parse_law(text), "") << text;
+    if (row.contains("offers")) {
+      EXPECT_THAT(offered(text), testing::Contains(row.at("offers").get<std::string>())) << text;
+      continue;
+    }
+    Inputs runs;
+    for (const Command& command : parsed(text)) runs.push_back(input_or_ask(command));
+    EXPECT_EQ(runs, row.at("runs").get<Inputs>()) << text;
+  }
+  EXPECT_GE(count, 99);
 }
 
-TEST(Grammar, AsksWhenProseFollowsAVerb) {
-  for (const std::string_view text :
-       {"done with the migration", "close the firewall port", "list of hosts to patch",
-        "help needed in eu", "take over 3", "done 3 and 4", "help me", "help nonsense"}) {
-    EXPECT_EQ(ask(text).doubt, Doubt::kVerbThenProse) << text;
+TEST(Grammar, AddsWithAVerbOrWithout) {
+  expect_command({"add disk full", "ADD   disk full ", "+ disk full", "+disk full", "disk full",
+                  "add: disk full", "*add* disk full", "please add disk full",
+                  "new task: disk full", "• disk full", "/ir disk full"},
+                 Add{"disk full"});
+  expect_command({"add disk full <@U1|ann> <@W2> !red", "disk full !R <@U1>, <@W2>.",
+                  "<@U1> and <@W2>: disk full !red", "!red disk full - <@U1> &amp; <@W2> thanks",
+                  "disk full assigned to <@U1> <@W2> (!red)"},
+                 Add{"disk full", {"U1", "W2"}, "red"});
+  expect_command({"add disk full !RED @ann, <!subteam^S1|@ops> me"},
+                 Add{"disk full", {"@ann", "S1", "me"}, "red"});
+  expect_command({"add disk full me", "disk full @me"}, Add{"disk full", {"me"}});
+  expect_command({"disk full @U012AB3CD"}, Add{"disk full", {"U012AB3CD"}});
+  expect_command({"fix dns (@ann and @bob)"}, Add{"fix dns", {"@ann", "@bob"}});
+  expect_command({"add call @ann me"}, Add{"call", {"@ann", "me"}});
+  expect_command({"fix the status page @ann", "@ann can you fix the status page"},
+                 Add{"fix the status page", {"@ann"}});
+}
+
+TEST(Grammar, AddsAnythingAfterAdd) {
+  for (const std::string text :
+       {"done 1", "2 hosts are down", "watch !red lights", "disk !rde", "!red @ann", "list",
+        "call me", "run grep --text x", "@ann to 3"}) {
+    expect_command({"add " + text}, Add{text});
+  }
+  expect_command({"add disk !red !green"}, Add{"disk !red", {}, "green"});
+}
+
+TEST(Grammar, KeepsUsersWhoArePartOfTheSentence) {
+  expect_tasks({"page me", "page <@U1>", "sync with <@U1> and me", "<@U1|ann> fixes <#C1|db>",
+                "@ann is looking at it", "fix dns (ask @ann)", "use @ann's script", "fix dns -@bob",
+                "mail ann@example.com", "ping @here"});
+  expect_command({"escalate to @ann @me !red"}, Add{"escalate to @ann", {"me"}, "red"});
+}
+
+TEST(Grammar, KeepsTextAsTyped) {
+  expect_tasks({"wow !", "a != b", "restart :fire:", "*Fix* ＤＮＳ  now…", "*fix dns*",
+                "-- is it over?", "\"done 3\"", "`top` shows high load", "run `kill @ann !x`",
+                "say “!red”", "check 👩‍💻 ⚠️"});
+  expect_command({"add \"an !unknown error\" @ann"}, Add{"\"an !unknown error\"", {"@ann"}});
+  expect_command({"add \"never closed !red"}, Add{"\"never closed", {}, "red"});
+  expect_command({"ping <!channel> &lt;!here&gt;"}, Add{"ping @channel &lt;!here&gt;"});
+  expect_command({std::string("add a\0b\x01 c\xFF", 11)}, Add{"a b  c\uFFFD"});
+}
+
+TEST(Grammar, AddsTextThatOnlyStartsLikeACommand) {
+  expect_tasks({"12 hosts are down",
+                "500s everywhere",
+                "3:30 deploy",
+                "1.5 hours left",
+                "10.0.0.3 is down",
+                "3d-printer is on fire",
+                "1,500 users affected",
+                "all hosts are down",
+                "tasks pile up",
+                "red light in rack 3",
+                "open 2 tickets",
+                "open 443",
+                "take 12 dumps",
+                "restart 2 pods",
+                "list of hosts to patch",
+                "help needed in eu",
+                "lost connection",
+                "AD is down",
+                "make sure backups run",
+                "show errors in the ui",
+                "edit nginx config",
+                "snooze the alert",
+                "export logs to s3",
+                "update the runbook",
+                "update expired certs",
+                "lead the call",
+                "role based access is broken",
+                "undo the migration",
+                "playbook is outdated",
+                "reopen the ticket",
+                "history table is full",
+                "settings page is slow",
+                "stats job is stuck",
+                "comment out the cron job",
+                "monitoring is down",
+                "sev levels need review",
+                "set up alerts",
+                "move 2 pods"});
+}
+
+TEST(Grammar, ReadsActionsInAnyOrderAndFormat) {
+  expect_command(
+      {"done 3", "CLOSE #3", "done: 3", "done#3", "ｄｏｎｅ ３", "~done~ `3`", "```done 3```",
+       "3 fixed", "Task 3 is done.", "please mark #3 as complete", "done with 3", "ok, done 3",
+       "done 3 ✅", "do\u200Bne 3", "/ir /ir done 3", "- done 3"},
+      TaskAction{Action::kDone, {{3}}});
+  expect_command(
+      {"take 1, 2,3 1", "take 1-3", "take 1–3", "take 1..3", "take 1 to 3", "I'll take 1, 2 and 3"},
+      TaskAction{Action::kTake, {{1}, {2}, {3}}});
+  expect_command({"done 9", "close 9", "resolve 9"}, TaskAction{Action::kDone, {{9}}});
+  expect_command({"cancel #7B-3F2A"}, TaskAction{Action::kCancel, {{7, 'b', "3f2a"}}});
+  expect_command({"reopen 1", "set 1 to open"}, TaskAction{Action::kReopen, {{1}}});
+  expect_command({"drop 1"}, TaskAction{Action::kDrop, {{1}}});
+  expect_command({"rm 1", "delete 1"}, TaskAction{Action::kRemove, {{1}}});
+  expect_command({"restore 1"}, TaskAction{Action::kRestore, {{1}}});
+  expect_command({"top 1", "move 1 to the top"}, TaskAction{Action::kTop, {{1}}});
+}
+
+TEST(Grammar, UpdatesTasks) {
+  expect_command(
+      {"3 !red", "#3 !R,", "3 red", "3 🔴", "3: !red", "set status of 3 to red", "status 3 red"},
+      Update{.tasks = {{3}}, .status = "red"});
+  expect_command({"3 !c", "3 !cancelled"}, Update{.tasks = {{3}}, .status = "canceled"});
+  expect_command({"3 @ann", "give 3 to @ann", "assign to @ann 3", "assign 3 - @ann",
+                  "@ann will take 3", "3 add @ann", "@ann is working on 3"},
+                 Update{.tasks = {{3}}, .assign = {"@ann"}});
+  expect_command({"3 -@bob", "take @bob off 3", "@bob unassigned from 3", "3 remove @bob"},
+                 Update{.tasks = {{3}}, .unassign = {"@bob"}});
+  expect_command({"3 -<@U1|ann> -me"}, Update{.tasks = {{3}}, .unassign = {"U1", "me"}});
+  expect_command({"3 @ann -@bob", "reassign 3 from @bob to @ann"},
+                 Update{{{3}}, {}, {"@ann"}, {"@bob"}});
+  expect_command({"reassign 3 @ann"}, Update{.tasks = {{3}}, .assign = {"@ann"}, .reassign = true});
+  expect_command({"assign 3 to nobody"}, Update{.tasks = {{3}}, .reassign = true});
+  expect_command({"1,2 me", "1-2 me"}, Update{.tasks = {{1}, {2}}, .assign = {"me"}});
+  expect_command({"3: new text", "3:new text", "3 : new text", "3 :new text", "task 3: new text",
+                  "3:\nnew text"},
+                 Update{{{3}}, "new text"});
+  expect_command({"3 !red : new text -@bob @ann"},
+                 Update{{{3}}, "new text", {"@ann"}, {"@bob"}, "red"});
+}
+
+TEST(Grammar, AsksWhenSeveralReadingsRemain) {
+  EXPECT_EQ(offered("2 hosts are down"),
+            (Inputs{"add 2 hosts are down", "2: hosts are down", "note 2: hosts are down"}));
+  EXPECT_EQ(offered("3 !red !green"), (Inputs{"3 !red", "3 !green"}));
+  expect_offers({{"3 is not done", "add 3 is not done"},
+                 {"is 3 done?", "show 3"},
+                 {"3: fixed", "done 3"},
+                 {"take 2 heap dumps", "take 2"},
+                 {"1 @ann 2 @bob", "1 @ann\n2 @bob"},
+                 {"done 1, take 2", "done 1\ntake 2"},
+                 {"done 3 @ann", "done 3"},
+                 {"3 !rde", "3 !red"},
+                 {"3: new text !rde", "3 !red: new text"},
+                 {"disk full !rde", "add disk full !red"},
+                 {"watch !red lights", "add watch lights !red"},
+                 {"list !rde", "list !red"},
+                 {"3 @ann -@ann", ""},
+                 {"unassign 3", "reassign 3 to nobody"},
+                 {"assign 3", "take 3"},
+                 {"frobnicate 1", "show 1"},
+                 {"all done", "list all !done"},
+                 {"undo 3", "undo"}});
+  expect_offers({{"lsit mine", "list mine"},
+                 {"doen 3", "done 3"},
+                 {"udno", "undo"},
+                 {"mnie", "list mine"},
+                 {"ad disk full", "add disk full"},
+                 {"help tkae", "help take"}});
+  for (const char* text :
+       {"done", "take", "done 0", "done all", "-1 !done", "take 2147483648", "-@ann"})
+    expect_offers({{text, "list"}});
+}
+
+TEST(Grammar, LabelsChoices) {
+  const Ask ask = std::get<Ask>(parsed("done 3 <@U1|ann>").front());
+  EXPECT_EQ(ask.choices.at(0).label, "Finish #3");
+  EXPECT_EQ(ask.choices.at(1).label, "Finish #3 + Assign #3 to @ann");
+  EXPECT_EQ(ask.choices.back().label, "Add task “done 3”");
+}
+
+TEST(Grammar, ListsAndShows) {
+  expect_command({"", " \t\n ", "status", "/ir", "show status", "lead?", "who is the lead",
+                  "what's the status?"},
+                 Show{});
+  expect_command({"list", "ls", "tasks", "board", "open tasks", "what's left?"}, List{});
+  expect_command({"all", "ls --all", "show me all tasks"}, List{Scope::kAll});
+  expect_command({"Finished"}, List{Scope::kFinished});
+  expect_command({"list removed"}, List{Scope::kRemoved});
+  expect_command({"List Mine !red !yel", "mine red yellow"},
+                 List{Scope::kMine, {}, {"red", "yellow"}});
+  expect_command({"<@U1|ann> me", "list tasks assigned to <@U1> and me"},
+                 List{.users = {"U1", "me"}});
+  expect_command({"list all page 2"}, List{.scope = Scope::kAll, .page = 2});
+  expect_command({"#3", "task 3", "status 3", "3?"}, ShowTask{{3}});
+  expect_command({"history", "timeline", "show the timeline"}, ShowTimeline{});
+  expect_command({"history 3 page 2", "timeline of #3 page 2"}, ShowTimeline{TaskRef{3}, 2});
+  expect_command({"export", "export md"}, Export{});
+  expect_command({"export as JSON", "export --json"}, Export{ExportFormat::kJson});
+  expect_command({"playbooks", "playbook", "list playbooks"}, Show{Report::kPlaybooks});
+  expect_command({"settings", "config"}, Show{Report::kSettings});
+  expect_command({"health"}, Show{Report::kHealth});
+  expect_command({"help", "?", "-h", "--help", "—help"}, Help{});
+  expect_command({"help Close", "--help done"}, Help{"done"});
+  expect_offers({{"stats 30d", "timeline"}, {"export pdf", "export"}, {"list nonsense", "list"}});
+}
+
+TEST(Grammar, OpensForms) {
+  expect_command({"add", "+", "add \u200B"}, OpenForm{FormKind::kAddTask});
+  expect_command({"edit 3", "3:"}, OpenForm{FormKind::kEditTask, TaskRef{3}});
+  expect_command({"declare", "declare an incident", "new incident"}, OpenForm{FormKind::kDeclare});
+  expect_command({"update", "status update"}, OpenForm{FormKind::kUpdateIncident});
+}
+
+TEST(Grammar, Declares) {
+  expect_command({"declare DB down sev 2 @ann", "declare SEV-2: DB down, lead @ann",
+                  "declare a sev2 incident: DB down @ann"},
+                 Declare{"DB down", "2", "@ann"});
+  expect_command(
+      {"declare --new DB down", "declare DB down —new", "declare DB down in a new channel"},
+      Declare{.title = "DB down", .place = Place::kNewChannel});
+  expect_command({"declare --private DB down", "declare DB down in a new private channel"},
+                 Declare{.title = "DB down", .place = Place::kNewPrivateChannel});
+  for (const std::string title :
+       {"new users cannot log in", "private channel is down", "no mail from @ann", "s3 is down"}) {
+    expect_command({"declare " + title}, Declare{title});
+  }
+  expect_offers({{"declare DB down sev 9", "declare DB down sev 1"},
+                 {"sev 9", "sev 1"},
+                 {"downgrade to sev 3", "sev 3"},
+                 {"make it sev1", "sev 1"},
+                 {"sev2 db is down", "sev 2"}});
+}
+
+TEST(Grammar, ChangesTheIncident) {
+  expect_command({"sev 2", "sev2", "Severity: 2", "set severity to SEV2"},
+                 SetIncident{.severity = "2"});
+  expect_command({"title: DB down", "set title to DB down", "rename the incident to DB down"},
+                 SetIncident{.title = "DB down"});
+  expect_command({"lead", "lead me", "take the lead"}, SetIncident{.lead = "me"});
+  expect_command({"lead @ann", "@ann is the lead", "role lead @ann"}, SetIncident{.lead = "@ann"});
+  expect_command({"lead none"}, SetIncident{.lead = ""});
+  expect_command({"role Comms", "role comms me"}, SetRole{"comms", "me"});
+  expect_command({"role customer liaison: none"}, SetRole{"customer liaison", ""});
+  expect_command({"status monitoring fix is out", "status monitoring: fix is out"},
+                 SetIncident{.phase = "monitoring", .update = "fix is out"});
+  expect_command({"update: 3 done", "status: 3 done", "status update: 3 done"},
+                 SetIncident{.update = "3 done"});
+  expect_command({"resolve", "resolve the incident", "status resolved"},
+                 SetIncident{.phase = "resolved"});
+  expect_command({"resolve: all good", "resolve incident: all good"},
+                 SetIncident{.phase = "resolved", .update = "all good"});
+  expect_command({"reopen", "reopen the incident"}, ReopenIncident{});
+  expect_command({"playbook DB-failover", "run playbook db-failover"}, RunPlaybook{"db-failover"});
+  expect_command({"snooze", "snooze 1h", "snooze for an hour"}, Snooze{});
+  expect_command({"snooze 1h30m", "snooze reminders 90 min"}, Snooze{std::chrono::minutes(90)});
+  expect_command({"snooze off", "unsnooze"}, Snooze{std::chrono::minutes(0)});
+  expect_command({"note 3 it rains", "note #3: it rains", "note on task 3 - it rains"},
+                 Note{TaskRef{3}, "it rains"});
+  expect_command({"note 12 hosts are down", "timeline 12 hosts are down"},
+                 Note{{}, "12 hosts are down"});
+  expect_command({"undo", "undo my last change"}, Undo{});
+}
+
+TEST(Grammar, NeverChangesTheIncidentOnAGuess) {
+  expect_offers({{"resolve DNS issue", "add resolve DNS issue"},
+                 {"resolve?", "status"},
+                 {"resolved", "resolve"},
+                 {"close the incident", "resolve"},
+                 {"resolve: 3", "done 3"},
+                 {"title page is broken", "title: page is broken"},
+                 {"status page is down", "update: page is down"},
+                 {"status monitorng", "status monitoring"},
+                 {"update db is back", "update: db is back"},
+                 {"role assumption failing @ann", "role assumption failing: @ann"},
+                 {"snooze 30", "snooze 30m"},
+                 {"note 3 hosts are down", "note: 3 hosts are down"}});
+}
+
+TEST(Grammar, ReadsSeveralLines) {
+  const Parsed two{Add{"fix dns"}, Add{"flush cache"}};
+  for (const char* text :
+       {"fix dns\r\n\r\nflush cache\n", "- fix dns\n- flush cache", "add\nfix dns\nflush cache",
+        "todo:\n1) fix dns\n2) flush cache", "add 1. fix dns\n2. flush cache"}) {
+    EXPECT_EQ(parsed(text), two) << text;
+  }
+  EXPECT_EQ(parsed("add fix dns\ndone 1\nlist"),
+            (Parsed{Add{"fix dns"}, TaskAction{Action::kDone, {{1}}}, Add{"list"}}));
+  EXPECT_EQ(parsed("fix dns @ann\n  in eu\n<https://a.example>\n!red\nsev 2"),
+            (Parsed{Add{"fix dns\n  in eu\n<https://a.example>", {"@ann"}, "red"},
+                    SetIncident{.severity = "2"}}));
+  EXPECT_EQ(parsed("note:\nfirst\n\n1: second\n- done 1\ndone 2"),
+            (Parsed{Note{{}, "first\n\n1: second\n- done 1"}, TaskAction{Action::kDone, {{2}}}}));
+  expect_tasks({"run this\n```\ndone 1\ndone 2\n```"});
+  expect_offers({{"done 1\nlist", "done 1"},
+                 {"done 1\nundo", "done 1"},
+                 {"done 1\ndeclare --new x", "done 1"},
+                 {"done 1\n3 !rde", "done 1\n3 !red"},
+                 {"- fix dns\n- resolve", "add fix dns\nadd resolve"}});
+}
+
+TEST(Grammar, UsesTheVocabulary) {
+  const auto statuses = StatusSet::make({{"new", "o", false, {}},
+                                         {"done", "d", true, {}},
+                                         {"doing", ":gear:", false, {}},
+                                         {"canceled", "c", true, {}}});
+  ASSERT_TRUE(statuses.has_value());
+  const std::vector<Severity> severities{{"high", "P1"}, {"low", "Sehr Größe"}};
+  const Vocabulary vocabulary{*statuses, severities, "/Inc"};
+  EXPECT_EQ(offered("3 !do", vocabulary), (Inputs{"3 !done", "3 !doing"}));
+  for (const char* text : {"/inc 3 !doi", "3 is doing", "3 :gear:"}) {
+    EXPECT_EQ(parse(text, vocabulary), Parsed{(Update{.tasks = {{3}}, .status = "doing"})}) << text;
+  }
+  for (const char* text : {"p1", "sev high", "sev P1"}) {
+    EXPECT_EQ(parse(text, vocabulary), Parsed{SetIncident{.severity = "high"}}) << text;
+  }
+  EXPECT_EQ(parse("sev SEHR GRÖSSE", vocabulary), Parsed{SetIncident{.severity = "low"}});
+  EXPECT_EQ(parse("declare P1 db down", vocabulary), Parsed{(Declare{"db down", "high"})});
+  for (const Command& command :
+       Parsed{Declare{"P1 db down"}, Add{"watch !doing"}, Update{{{3}}, "doing"}}) {
+    EXPECT_EQ(parse(to_text(command), vocabulary), Parsed{command});
   }
 }
 
-TEST(Grammar, AsksAboutWordsOfTheFullGrammarInsteadOfAddingThem) {
-  for (const std::string_view text : {"remove 3", "restore 3", "undo", "note 3 it rains", "top 3",
-                                      "declare", "sev 1", "lead <@U1>", "status page is down"}) {
-    const Ask found = ask(text);
-    EXPECT_EQ(found.doubt, Doubt::kUnknownVerb) << text;
-    EXPECT_EQ(found.suggestions.back(), "help");
+TEST(Grammar, AcceptsInputAtEachLimitAndRefusesMore) {
+  std::string users;
+  for (std::size_t i = 0; i < kUsersMax; ++i) users += " @u" + std::to_string(i);
+  const std::string text = repeated("é", kTextCharsMax);
+  const std::string link = "<https://a.example/" + repeated("x", kMarkupBytesMax - 22) + "|a>";
+  const std::pair<std::string, std::string> cases[] = {
+      {"add " + text, "x"},
+      {"3: " + text, "x"},
+      {"note " + text, "x"},
+      {"update: " + text, "x"},
+      {"add " + link, "x"},
+      {"title: " + repeated("x", kTitleCharsMax), "x"},
+      {"declare " + repeated("x", kTitleCharsMax), "x"},
+      {"role " + repeated("x", kRoleCharsMax), "x"},
+      {"add disk" + users, " @last"},
+      {"3" + users, " -@last"},
+      {"list" + users, " @last"},
+      {"done 1-20", " 21"},
+      {"done 1-20", "0000000"},
+      {"snooze 7d", "1m"},
+      {repeated("fix dns\n", kCommandsMax), "more"},
+      {"done 1" + repeated(" ", 159'994), " "}};
+  for (const auto& [at_limit, more] : cases) {
+    EXPECT_NE(verb_of(parsed(at_limit).front()), "ask") << at_limit.substr(0, 40);
+    EXPECT_EQ(offered(at_limit + more), Inputs{}) << at_limit.substr(0, 40);
   }
 }
 
-TEST(Grammar, AsksAboutAWordBeforeANumberInsteadOfAddingATask) {
-  for (const std::string_view text :
-       {"frobnicate 1", "Delete 2", "assign 1 @ann", "bump 1 2 !red", "finish #3", "reboot 7b"}) {
-    EXPECT_EQ(ask(text).doubt, Doubt::kUnknownVerb) << text;
+TEST(Grammar, KeepsTheVerbNamesOfStoredRecords) {
+  for (const auto& [text, verb] : {std::pair{"x y", "add"},
+                                   {"3 me", "update"},
+                                   {"close 3", "done"},
+                                   {"reopen 3", "reopen"},
+                                   {"cancel 3", "cancel"},
+                                   {"take 3", "take"},
+                                   {"drop 3", "drop"},
+                                   {"ls", "list"},
+                                   {"", "board"},
+                                   {"?", "help"},
+                                   {"done", "ask"}}) {
+    EXPECT_EQ(verb_of(parsed(text).front()), verb) << text;
   }
-  EXPECT_EQ(ask("frobnicate 1").suggestions, (Names{"add frobnicate 1", "help"}));
-  EXPECT_EQ(ask("delete 2").suggestions.front(), "cancel 2");
-  EXPECT_EQ(ask("assign 1 @ann").suggestions.front(), "1 @ann");
-  EXPECT_EQ(read("reboot db-3"), Command(Add{"reboot db-3", {}, {}}));
-  EXPECT_EQ(read("page 2 people"), Command(Add{"page 2 people", {}, {}}));
-}
-
-// Each of these was a task, assigned to whom it named.
-TEST(Grammar, AsksAboutAWordOfOtherToolsWhateverTheOrderBehindIt) {
-  for (const std::string_view text : {"assign <@U1> 3", "assign 3 to <@U1>", "Assign to <@U1> 3"}) {
-    ASSERT_EQ(ask(text).doubt, Doubt::kUnknownVerb) << text;
-    EXPECT_EQ(ask(text).suggestions.front(), "3 @U1") << text;
-  }
-  EXPECT_EQ(ask("assign <@U1>").suggestions, (Names{"add assign @U1", "help"}));
-  EXPECT_EQ(read("assign 3 people to <@U1>"), Command(Add{"assign 3 people to", {"U1"}, {}}));
-}
-
-TEST(Grammar, ReadsTheLongLabelOfATask) {
-  EXPECT_EQ(read("#7b-3F2A !done"),
-            Command(Update{{7, 'b', "3f2a"}, std::nullopt, {}, {}, "done"}));
-  EXPECT_EQ(read("7b-3f2a: new text"), Command(Update{{7, 'b', "3f2a"}, "new text", {}, {}, {}}));
-  EXPECT_EQ(read("7b-3 !done"), Command(Update{{7, 'b', "3"}, std::nullopt, {}, {}, "done"}));
-  EXPECT_EQ(ask("7-10 !done").doubt, Doubt::kNoTaskNumber);  // A range is no task's.
-  EXPECT_EQ(read("3d-printer is on fire"), Command(Add{"3d-printer is on fire", {}, {}}));
-}
-
-TEST(Grammar, SuggestsWhatWasMostLikelyMeant) {
-  EXPECT_EQ(ask("take 2 @bob").suggestions, (Names{"2 @bob", "add take 2 @bob"}));
-  EXPECT_EQ(ask("done 2 and 3").suggestions.front(), "done 2");
-  EXPECT_EQ(ask("list done").suggestions.front(), "list !done");
-  EXPECT_EQ(ask("1 3 !done").suggestions,
-            (Names{"done 1 3", "1 !done", "3 !done", "add 1 3 !done"}));
-  EXPECT_EQ(ask("2:").suggestions, (Names{"2: new text"}));
-  EXPECT_EQ(ask("2: !done").suggestions, (Names{"2: new text", "2 !done"}));
-  EXPECT_EQ(ask("help nonsense").suggestions, (Names{"help"}));
-  EXPECT_EQ(ask("help tkae").suggestions, (Names{"help take", "help"}));
-  EXPECT_EQ(ask("help delete").suggestions, (Names{"help cancel", "help"}));
-}
-
-TEST(Grammar, AsksWhenOneUserIsBothGivenAndTaken) {
-  EXPECT_EQ(ask("3 @ann -@ann").doubt, Doubt::kContradiction);
-}
-
-TEST(Grammar, RefusesTextsOverTheLimitAndTakesThoseAtIt) {
-  std::string text;
-  for (std::size_t i = 0; i < kTextCharsMax; ++i) text += "é";
-  EXPECT_EQ(read("add " + text), Command(Add{text, {}, {}}));
-  EXPECT_EQ(ask("add " + text + 'x').doubt, Doubt::kTooLong);
-  EXPECT_EQ(ask("3: " + text + 'x').doubt, Doubt::kTooLong);
-}
-
-TEST(Grammar, RefusesMoreTasksOrPeopleThanItsBounds) {
-  std::string refs = "done";
-  for (std::size_t i = 1; i <= kRefsMax; ++i) refs += ' ' + std::to_string(i);
-  EXPECT_TRUE(std::holds_alternative<Finish>(read(refs)));
-  EXPECT_EQ(ask(refs + " 99").doubt, Doubt::kTooMany);
-  std::string users = "add disk";
-  for (std::size_t i = 1; i <= kUsersMax; ++i) users += " @u" + std::to_string(i);
-  EXPECT_TRUE(std::holds_alternative<Add>(read(users)));
-  EXPECT_EQ(ask(users + " @last").doubt, Doubt::kTooMany);
-}
-
-TEST(Grammar, StoresPlainTextWithoutControlCharacters) {
-  EXPECT_EQ(read("add a &amp; b &lt;!channel&gt; <https://x.y|x.y>"),
-            Command(Add{"a & b <!channel> https://x.y", {}, {}}));
-  EXPECT_EQ(read(std::string_view("add a\0b\x01 c\xFF", 11)), Command(Add{"a b  c\uFFFD", {}, {}}));
-}
-
-TEST(Grammar, HelpsWithOneVerb) {
-  EXPECT_EQ(read("help"), Command(Help{""}));
-  EXPECT_EQ(read("help Add"), Command(Help{"add"}));
-  for (const std::string_view text : {"?", "-h", "--help", "—help"}) {
-    EXPECT_EQ(read(text), Command(Help{""})) << text;
-  }
-  EXPECT_EQ(read("--help take"), Command(Help{"take"}));
-  EXPECT_EQ(read("help ?"), Command(Help{"help"}));
-  EXPECT_EQ(ask("? is it over").doubt, Doubt::kVerbThenProse);
-  EXPECT_EQ(ask("help mine").suggestions.front(), "help list");
-}
-
-// --- laws ---
-
-rc::Gen<std::string> text_gen() {
-  return rc::gen::map(
-      rc::gen::nonEmpty(rc::gen::container<Names>(rc::gen::element<std::string>(
-          "disk", "full", "on", "db-3", "12", "&", "<b>", "done", "list", "é🔥", "!", "a:b",
-          "3:", "\"!x @y\"", "“!red”", "ann@x.y", "`code`", "*bold*", "#7"))),
-      [](const Names& words) {
-        std::string text;
-        for (const std::string& word : words) text += (text.empty() ? "" : " ") + word;
-        return text;
-      });
-}
-
-rc::Gen<Names> users_gen() {
-  return rc::gen::map(rc::gen::container<std::vector<int>>(rc::gen::inRange(0, 6)),
-                      [](const std::vector<int>& picks) {
-                        const Names all{"U1", "W2", "S3", "@ann", "me", "@é.b-c_d"};
-                        Names users;
-                        for (const int pick : picks) {
-                          const std::string& user = all[static_cast<std::size_t>(pick)];
-                          if (std::find(users.begin(), users.end(), user) == users.end()) {
-                            users.push_back(user);
-                          }
-                        }
-                        return users;
-                      });
-}
-
-rc::Gen<std::optional<std::string>> status_gen() {
-  return rc::gen::element<std::optional<std::string>>(std::nullopt, "red", "done", "canceled",
-                                                      "assigned");
-}
-
-rc::Gen<TaskRef> ref_gen() {
-  return rc::gen::map(
-      rc::gen::pair(rc::gen::inRange(1, 1'000'000'000), rc::gen::element('\0', 'a', 'z')),
-      [](const std::pair<int, char>& pick) {
-        const bool named = pick.second == 'z';
-        return TaskRef{static_cast<std::uint32_t>(pick.first), pick.second, named ? "3f2a" : ""};
-      });
-}
-
-RC_GTEST_PROP(GrammarLaws, ReadsBackEveryAdd, ()) {
-  const Command command = Add{*text_gen(), *users_gen(), *status_gen()};
-  RC_LOG() << to_text(command);
-  RC_ASSERT(read(to_text(command)) == command);
-}
-
-RC_GTEST_PROP(GrammarLaws, ReadsBackEveryUpdate, ()) {
-  Update update{*ref_gen(), std::nullopt, *users_gen(), {}, *status_gen()};
-  if (*rc::gen::arbitrary<bool>()) std::swap(update.assign, update.unassign);
-  if (*rc::gen::arbitrary<bool>()) update.text = *text_gen();
-  RC_PRE(update.text || update.status || !update.assign.empty() || !update.unassign.empty());
-  RC_LOG() << to_text(Command(update));
-  RC_ASSERT(read(to_text(Command(update))) == Command(update));
-}
-
-RC_GTEST_PROP(GrammarLaws, ReadsBackEveryListAndFinish, ()) {
-  const auto scope =
-      *rc::gen::element(Scope::kUnfinished, Scope::kAll, Scope::kFinished, Scope::kMine);
-  List list{scope, *users_gen(), {}};
-  if (const auto status = *status_gen()) list.statuses.push_back(*status);
-  RC_ASSERT(read(to_text(Command(list))) == Command(list));
-  const auto verb = *rc::gen::element(FinishVerb::kDone, FinishVerb::kReopen, FinishVerb::kCancel,
-                                      FinishVerb::kTake, FinishVerb::kDrop);
-  const Command finish = Finish{verb, {*ref_gen()}};
-  RC_ASSERT(read(to_text(finish)) == finish);
-}
-
-RC_GTEST_PROP(GrammarLaws, GivesACommandForAnyBytes, (std::string text)) {
-  RC_ASSERT(!verb_of(read(text)).empty());
-}
-
-RC_GTEST_PROP(GrammarLaws, GivesACommandForAnyMixOfItsOwnPieces, ()) {
-  const auto pieces = *rc::gen::container<Names>(rc::gen::element<std::string>(
-      "add", "+", "3", "#7a", ":", "!red", "!", "@ann", "-@ann", "<@U1|a b>", "<", ">", "\"", "”",
-      "list", "done", "me", ",", "3,4", " ", "\n", "&lt;", "\xFF", "undo", "lst", "!x", "-",
-      "<@>"));
-  std::string text;
-  for (const std::string& piece : pieces) text += piece + (*rc::gen::arbitrary<bool>() ? " " : "");
-  const Command command = read(text);
-  if (const Add* add = std::get_if<Add>(&command)) RC_ASSERT(!add->text.empty());
 }
 
 }  // namespace
-}  // namespace slack::incident
+}  // namespace slack::incident::grammar_cases

@@ -3,6 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "slack/incident/change/apply.h"
+#include "slack/incident/front/respond.h"
 #include "tests/slack/incident/channel.h"
 
 namespace slack::incident {
@@ -19,19 +21,23 @@ Seen seen_now(const Channel& channel) {
   return seen_in(channel.document, list.tasks.front().id);
 }
 
-// Presses a button that stood beside `seen`.
-HandlerResult press(Channel& channel, const Seen& seen, const std::string& value,
-                    const std::string& user = "U2", std::int64_t at = 1'000'500) {
-  HandlerContext context;
-  context.self = {99};
-  context.now = crdt::WallTime(std::chrono::seconds(at));
-  context.seen = &seen;
-  HandlerResult result =
-      handle(tests::request_of({value, user, at, "press"}), channel.document, context);
-  if (result.delta) {
-    EXPECT_EQ(channel.document.apply(*result.delta), crdt::Applied::kApplied);
+// Presses the Done button that stood beside `seen`.
+Outcome press_done(Channel& channel, const Seen& seen) {
+  const SlashCommand sender = tests::request_of({"done", "U2", 1'000'500, "press"});
+  const crdt::Rank time{sender.signed_at.time_since_epoch().count()};
+  Outcome outcome =
+      change_outcome(sender, {{"T1", "C1"}, sender.signed_at},
+                     {channel.document, {99}, {sender.id, "U2"}, time}, "done", [&](Draft& draft) {
+                       apply_field(draft, {{FieldKind::kStatus, seen.task}, "done", seen.status});
+                     });
+  if (outcome.changes()) {
+    EXPECT_EQ(channel.document.apply(outcome.edit->finish()), crdt::Applied::kApplied);
   }
-  return result;
+  return outcome;
+}
+
+bool is_ahead_of(const Channel& channel, const Seen& seen) {
+  return is_ahead(channel.document, {{FieldKind::kStatus, seen.task}, "done", seen.status});
 }
 
 TEST(Click, ReadsWhatItWrote) {
@@ -45,38 +51,19 @@ TEST(Click, ReadsWhatItWrote) {
   }
 }
 
-TEST(Click, DoesWhatTheCommandDoes) {
-  Channel channel('a');
-  channel.type("add disk full");
-  const Seen seen = seen_now(channel);
-  EXPECT_FALSE(press(channel, seen, "take 1").remarks);
-  EXPECT_THAT(channel.board(), ElementsAre("1 assigned disk full [U2]"));
-}
-
 TEST(Click, ChangesNoStatusThatItNeverShowed) {
-  Channel channel('a');
-  channel.type("add disk full");
-  const Seen seen = seen_now(channel);
-  channel.type("1 !red", "U1", 1'000'400);
-  const HandlerResult result = press(channel, seen, "done 1");
-  EXPECT_FALSE(result.delta);
-  EXPECT_TRUE(result.remarks);
-  EXPECT_THAT(result.reply, HasSubstr("#1 was set !red by"));
-  EXPECT_THAT(result.reply, HasSubstr("/ir done 1"));
-  EXPECT_THAT(channel.board(), ElementsAre("1 red disk full []"));
-  EXPECT_TRUE(press(channel, seen_now(channel), "done 1").delta);
-}
-
-// A task that was canceled meanwhile was not done.
-TEST(Click, ThatIsOldLeavesACanceledTaskCanceled) {
-  Channel channel('a');
-  channel.type("add disk full");
-  const Seen seen = seen_now(channel);
-  channel.type("cancel 1", "U1", 1'000'400);
-  const HandlerResult result = press(channel, seen, "done 1");
-  EXPECT_FALSE(result.delta);
-  EXPECT_THAT(result.reply, HasSubstr("#1 was set !canceled by"));
-  EXPECT_THAT(channel.board(), ElementsAre("1 canceled disk full []"));
+  for (const std::string status : {"red", "canceled"}) {
+    Channel channel('a');
+    channel.type("add disk full");
+    const Seen seen = seen_now(channel);
+    channel.type("1 !" + status, "U1", 1'000'400);
+    const std::string reply = to_ephemeral_json(*press_done(channel, seen).reply);
+    EXPECT_THAT(reply, HasSubstr("#1 has changed in the meantime: <@U1> set !" + status));
+    EXPECT_THAT(reply, HasSubstr("Use mine"));
+    EXPECT_THAT(channel.board(), ElementsAre("1 " + status + " disk full []"));
+    EXPECT_TRUE(press_done(channel, seen_now(channel)).confirmation);
+    EXPECT_THAT(channel.board(), ElementsAre("1 done disk full []"));
+  }
 }
 
 TEST(Click, ThatIsOldHearsThatTheTaskIsDoneAlready) {
@@ -84,9 +71,9 @@ TEST(Click, ThatIsOldHearsThatTheTaskIsDoneAlready) {
   channel.type("add disk full");
   const Seen seen = seen_now(channel);
   channel.type("done 1", "U1", 1'000'400);
-  const HandlerResult result = press(channel, seen, "done 1");
-  EXPECT_FALSE(result.delta);
-  EXPECT_THAT(result.reply, HasSubstr("already"));
+  const Outcome outcome = press_done(channel, seen);
+  EXPECT_FALSE(outcome.changes());
+  EXPECT_THAT(to_ephemeral_json(*outcome.reply), HasSubstr("already"));
 }
 
 TEST(Click, MeansTheTaskThatItStoodBesideWhereAnotherGotItsNumber) {
@@ -96,7 +83,7 @@ TEST(Click, MeansTheTaskThatItStoodBesideWhereAnotherGotItsNumber) {
   const Seen seen = seen_now(left);
   right.type("add right");
   tests::sync(left, right);
-  press(left, seen, "done 1");
+  press_done(left, seen);
   EXPECT_THAT(left.board(), ElementsAre("1a done left []", "1b assigned right []"));
 }
 
@@ -104,11 +91,11 @@ TEST(Click, KnowsThatThisPeerHasNotHeardOfWhatWasShown) {
   Channel ahead('a');
   Channel behind('b');
   ahead.type("add disk full");
-  EXPECT_EQ(judge(behind.document, seen_now(ahead)), Sight::kAhead);
+  EXPECT_TRUE(is_ahead_of(behind, seen_now(ahead)));
   behind.pull(ahead);
-  EXPECT_EQ(judge(behind.document, seen_now(ahead)), Sight::kCurrent);
+  EXPECT_FALSE(is_ahead_of(behind, seen_now(ahead)));
   ahead.type("1 !red");
-  EXPECT_EQ(judge(behind.document, seen_now(ahead)), Sight::kAhead);
+  EXPECT_TRUE(is_ahead_of(behind, seen_now(ahead)));
 }
 
 }  // namespace

@@ -25,7 +25,7 @@ constexpr std::int64_t kThen = 1'000'000;
 std::size_t purge(Channel& channel, crdt::ReplicaId self, std::int64_t second) {
   crdt::Edit edit(channel.document, self, {{1, self.value}, ""}, {second * 1'000'000});
   const std::size_t purged =
-      slack::incident::purge_tasks(edit, WallTime(std::chrono::seconds(second)));
+      slack::incident::purge_incident(edit, WallTime(std::chrono::seconds(second)));
   crdt::expire_all_handled(edit, {second * 1'000'000});
   if (!edit.empty()) {
     EXPECT_EQ(channel.document.apply(edit.finish()), crdt::Applied::kApplied);

@@ -16,7 +16,7 @@ using testing::Not;
 using tests::Channel;
 
 DrawnBoard draw(const Channel& channel, Outlook outlook = {3, 3, crdt::WallTime{}}) {
-  return draw_board(channel.document, StatusSet::standard(), outlook);
+  return draw_board(channel.document, {"T1", "C1"}, Settings::standard(), outlook);
 }
 
 void expect_within_limits(const DrawnBoard& board) {
@@ -41,17 +41,19 @@ TEST(Board, ShowsUnfinishedTasksWithTheirButtonsAndHowFreshItIs) {
   EXPECT_THAT(board.text.blocks, Not(HasSubstr("restart the proxy")));
 }
 
-TEST(Board, HasAButtonForEachOfTwentyFourTasksAndCountsTheRest) {
+TEST(Board, HasButtonsForAsManyTasksAsFitAndCountsTheRest) {
   Channel channel('a');
-  for (int i = 0; i < 24; ++i) channel.type("add task " + std::to_string(i));
+  channel.type("declare Checkout is down sev 2");
+  for (std::size_t i = 0; i < kBoardTasksMax; ++i) channel.type("add task " + std::to_string(i));
   const DrawnBoard full = draw(channel);
   expect_within_limits(full);
   EXPECT_EQ(nlohmann::json::parse(full.text.blocks).size(), kBlocksMax);
-  EXPECT_THAT(full.text.blocks, Not(HasSubstr("more:")));
+  EXPECT_THAT(full.text.blocks, HasSubstr("*SEV2 · Checkout is down*"));
+  EXPECT_THAT(full.text.blocks, Not(HasSubstr(" more")));
   channel.type("add one more");
   const DrawnBoard beyond = draw(channel);
   expect_within_limits(beyond);
-  EXPECT_THAT(beyond.text.blocks, HasSubstr("… and 1 more: `/ir list`"));
+  EXPECT_THAT(beyond.text.blocks, HasSubstr("… and 1 more"));
 }
 
 TEST(Board, StaysWithinSlacksLimitsWhateverTheTasksHold) {
@@ -71,7 +73,7 @@ TEST(Board, StaysWithinSlacksLimitsWhateverTheTasksHold) {
   tests::sync(left, right);
   const DrawnBoard board = draw(left);
   expect_within_limits(board);
-  EXPECT_THAT(board.text.blocks, HasSubstr(" more: `/ir list`"));
+  EXPECT_THAT(board.text.blocks, HasSubstr("Show all open tasks"));
   EXPECT_THAT(board.text.blocks, HasSubstr("has 2 values"));
 }
 

@@ -1,0 +1,83 @@
+#include "slack/incident/change/apply.h"
+
+#include "crdt/base/planted.h"
+#include "crdt/types/core_leaf.h"
+#include "crdt/types/handled_set.h"
+#include "slack/incident/change/lifecycle.h"
+#include "slack/incident/change/task_commands.h"
+#include "slack/incident/change/undo.h"
+
+namespace slack::incident {
+
+bool apply_command(Draft& draft, const Command& command, std::size_t index) {
+  if (const auto* add = std::get_if<Add>(&command)) {
+    if (crdt::planted(crdt::Bug::kTaskIdFromPeer)) index = draft.situation().letter;
+    add_task(draft, *add, task_id(draft.activity().request, index));
+  } else if (const auto* update = std::get_if<Update>(&command)) {
+    update_tasks(draft, *update);
+  } else if (const auto* action = std::get_if<TaskAction>(&command)) {
+    act_on_tasks(draft, *action);
+  } else if (const auto* note = std::get_if<Note>(&command)) {
+    add_note(draft, *note);
+  } else if (const auto* run = std::get_if<RunPlaybook>(&command)) {
+    run_playbook(draft, *run);
+  } else if (std::holds_alternative<Undo>(command)) {
+    undo_latest(draft);
+  } else if (const auto* declare = std::get_if<Declare>(&command)) {
+    declare_incident(draft, *declare);
+  } else if (const auto* change = std::get_if<SetIncident>(&command)) {
+    set_incident(draft, *change);
+  } else if (std::holds_alternative<ReopenIncident>(command)) {
+    reopen_incident(draft);
+  } else if (const auto* role = std::get_if<SetRole>(&command)) {
+    set_role(draft, *role);
+  } else if (const auto* snooze = std::get_if<Snooze>(&command)) {
+    snooze_reminders(draft, *snooze);
+  } else {
+    return false;
+  }
+  return true;
+}
+
+bool is_ahead(const crdt::Document& document, const SetField& set) {
+  if (!set.field.task.empty() && !crdt::entity_exists(document, kTask, set.field.task)) return true;
+  return set.shown && judge(document, set.field.path(), *set.shown) == Sight::kAhead;
+}
+
+void apply_field(Draft& draft, const SetField& set) {
+  const FieldId& id = set.field;
+  if (id.kind < FieldKind::kDeclared) {
+    const Task* task = draft.task(id.task);
+    if (task == nullptr) return draft.refuse({"That task no longer exists."});
+    if (id.kind != FieldKind::kRemoved && !require_present(draft, *task)) return;
+    draft.show(id.task);
+  } else if (shows_conflicts(id.kind) && !ensure_declared(draft)) {
+    return;
+  }
+  const Field field = draft.field(id);
+  const std::string current = draft.value(id);
+  const bool stale = set.shown && field.shown != nullptr &&
+                     judge(draft.document(), id.path(), *set.shown) != Sight::kCurrent;
+  if (!stale || (current == set.value && !field.in_conflict())) {
+    return change_field(draft, id, set.value);
+  }
+  draft.remark({Remark::Kind::kStale, id, set.value, current, field.shown->stamp.author});
+}
+
+std::optional<Question> commit_draft(FeatureContext& context, const Situation& situation,
+                                     const RequestOrigin& origin,
+                                     const std::function<void(Draft&)>& write) {
+  const Question failed{"This peer could not store the change. Please try again."};
+  const std::string key = situation.id.incident_key();
+  auto edit = context.edit(key, origin);
+  if (!edit) return failed;
+  if (crdt::is_handled(edit->document(), origin.id)) return std::nullopt;
+  Draft draft(*edit, situation);
+  write(draft);
+  if (!draft.changed()) return draft.refusal();
+  crdt::add_handled(*edit);
+  const crdt::Change change{{{key, edit->finish()}}, {activity_record(key, draft.activity())}};
+  return context.commit(change) ? std::nullopt : std::optional(failed);
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,31 @@
+// The entry points that turn a command or a button's action into changes.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+
+#include "slack/feature/context.h"
+#include "slack/incident/change/draft.h"
+#include "slack/incident/grammar/command.h"
+
+namespace slack::incident {
+
+// Returns false for a command that never changes anything. `index` is the command's position in its
+// request.
+bool apply_command(Draft& draft, const Command& command, std::size_t index = 0);
+
+// Whether the action refers to a change that has not reached this document.
+[[nodiscard]] bool is_ahead(const crdt::Document& document, const SetField& set);
+
+// Leaves the field alone, with a kStale remark, if it has changed since it was shown.
+void apply_field(Draft& draft, const SetField& set);
+
+// Stores a change to another incident than the request's, or one made by background work. Does
+// nothing if `origin` has been handled. Returns the refusal, if there is one. Invalidates document
+// pointers.
+[[nodiscard]] std::optional<Question> commit_draft(FeatureContext& context,
+                                                   const Situation& situation,
+                                                   const RequestOrigin& origin,
+                                                   const std::function<void(Draft&)>& write);
+
+}  // namespace slack::incident

@@ -1,0 +1,101 @@
+#include "slack/incident/change/undo.h"
+
+#include <algorithm>
+#include <set>
+
+#include "slack/incident/change/lifecycle.h"
+
+namespace slack::incident {
+namespace {
+
+bool is_reversible(const Event& event) {
+  return event.field() || event.type == EventType::kTaskAdded ||
+         event.type == EventType::kNoteAdded || event.type == EventType::kNoteRemoved;
+}
+
+void revert_field(Draft& draft, const FieldId& id, const Event& event) {
+  const std::string current = draft.value(id);
+  if (current == event.after || current == event.before) {
+    return change_field(draft, id, event.before);
+  }
+  const crdt::Leaf* shown = draft.field(id).shown;
+  if (!id.task.empty()) draft.show(id.task);
+  draft.remark({Remark::Kind::kStale, id, event.before, current,
+                shown == nullptr ? "" : shown->stamp.author});
+}
+
+void revert(Draft& draft, const Activity& activity) {
+  if (activity.command) {
+    return draft.refuse(
+        {"That change was made by an older version of Muster, so I can't undo it."});
+  }
+  draft.mark_as_undo(activity.request);
+  std::set<std::string> added;
+  for (const Event& event : activity.events) {
+    if (event.type == EventType::kTaskAdded) added.insert(event.task);
+  }
+  for (auto event = activity.events.rbegin(); event != activity.events.rend(); ++event) {
+    if (!event->task.empty() && draft.task(event->task) == nullptr) continue;  // Purged.
+    const bool noted = event->type == EventType::kNoteAdded;
+    if (noted || event->type == EventType::kNoteRemoved) {
+      draft.record({noted ? EventType::kNoteRemoved : EventType::kNoteAdded, event->task,
+                    event->label, event->subject, event->after, event->before});
+    } else if (event->type == EventType::kTaskAdded) {
+      draft.set({FieldKind::kRemoved, event->task}, std::string(kOn));
+    } else if (const auto field = event->field(); field && !added.contains(event->task)) {
+      revert_field(draft, *field, *event);
+    }
+  }
+}
+
+std::optional<History> history_since(Draft& draft, crdt::WallTime since) {
+  auto history = draft.situation().history(since);
+  if (history) return *std::move(history);
+  draft.refuse({"This peer is repairing its copy of the timeline. Please try again in a moment."});
+  return std::nullopt;
+}
+
+// The user's latest change may be on the other side of the partition.
+Question confirm_undo(const Activity& activity) {
+  const Event& first = activity.events.front();
+  const std::string at = std::to_string(unix_seconds(activity.time));
+  return {"Your latest change that I can see here was to " +
+              (first.label.empty() ? "the incident" : '#' + first.label) + ", at <!date^" + at +
+              "^{time_secs}|an earlier time>. Do you want to undo it?",
+          {{"Undo it", {UndoRequest{activity.request, activity.time}}}}};
+}
+
+}  // namespace
+
+void undo_latest(Draft& draft) {
+  const crdt::WallTime now = draft.activity().time;
+  const auto history = history_since(draft, now - kUndoWindow);
+  if (!history) return;
+  const std::set<crdt::RequestId> undone = undone_requests(*history);
+  for (auto activity = history->rbegin(); activity != history->rend(); ++activity) {
+    const bool eligible = activity->actor == draft.actor() && activity->time <= now &&
+                          activity->undoes == crdt::RequestId{} &&
+                          !undone.contains(activity->request) &&
+                          std::ranges::any_of(activity->events, is_reversible);
+    if (!eligible) continue;
+    if (draft.situation().split) return draft.refuse(confirm_undo(*activity));
+    return revert(draft, *activity);
+  }
+  draft.refuse({"You have no change from the last 24 hours to undo in this channel."});
+}
+
+void undo_request(Draft& draft, const UndoRequest& undo) {
+  const auto history = history_since(draft, undo.time);
+  if (!history) return;
+  const auto activity = std::ranges::find(*history, undo.request, &Activity::request);
+  if (activity == history->end()) {
+    return draft.refuse({"I can't find that change on this peer. Please try again in a moment.",
+                         {{"Try again", {undo}}}});
+  }
+  if (undone_requests(*history).contains(undo.request)) {
+    return draft.refuse({"That change has already been undone."});
+  }
+  revert(draft, *activity);
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,33 @@
+// Turns commands into an Outcome. It needs no FeatureContext, and equal inputs give equal bytes.
+#pragma once
+
+#include <functional>
+#include <string_view>
+#include <vector>
+
+#include "slack/feature/outcome.h"
+#include "slack/inbound/request.h"
+#include "slack/incident/change/draft.h"
+#include "slack/incident/grammar/grammar.h"
+#include "slack/incident/view/message_builder.h"
+
+namespace slack::incident {
+
+[[nodiscard]] Vocabulary vocabulary_of(const SlashCommand& sender, const Settings& settings,
+                                       const crdt::Document& document);
+
+// Runs `write` on a draft of `edit`, unless the request has been handled. `verb` is static.
+[[nodiscard]] Outcome change_outcome(const SlashCommand& sender, const Situation& situation,
+                                     crdt::Edit edit, std::string_view verb,
+                                     const std::function<void(Draft&)>& write);
+
+// Runs the result of parse(). A command that needs Slack's Web API gets only a hint in reply.
+[[nodiscard]] Outcome command_outcome(const SlashCommand& sender, const Situation& situation,
+                                      crdt::Edit edit, const std::vector<Command>& commands);
+
+// Says how to do by typing what the form does.
+[[nodiscard]] std::string form_alternative(const OpenForm& form, std::string_view command_name);
+
+[[nodiscard]] Outcome reply_with(std::string markup);
+
+}  // namespace slack::incident

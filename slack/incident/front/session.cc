@@ -1,0 +1,52 @@
+#include "slack/incident/front/session.h"
+
+#include <utility>
+
+#include "slack/incident/front/respond.h"
+
+namespace slack::incident {
+
+Session::Session(Services& services, SlashCommand sender, const std::string& key)
+    : services_(services),
+      sender_(std::move(sender)),
+      key_(key),
+      situation_{.id = ChannelId::from_key(key).value(),
+                 .now = context().now().wall,
+                 .settings = services.shared.settings.get(context()),
+                 .user_name = sender_.user_name,
+                 .playbooks = [this] { return read_playbooks(context()); },
+                 .history =
+                     [this](crdt::WallTime since) {
+                       return load_history(context(), situation_.id, document(), since);
+                     }} {
+  const ClusterView cluster = context().cluster();
+  situation_.letter = cluster.letter;
+  situation_.split = cluster.partitioned();
+}
+
+const crdt::Document& Session::document() { return *context().document(key_).value(); }
+
+crdt::Edit Session::edit() {
+  return context().edit(key_, {sender_.id, sender_.user_id, sender_.signed_at}).value();
+}
+
+Outcome Session::change(std::string_view verb, const std::function<void(Draft&)>& write) {
+  return change_outcome(sender_, situation_, edit(), verb, write);
+}
+
+std::function<void(const std::string&)> Session::late_reply() {
+  return [&context = context(), sender = sender_](const std::string& markup) {
+    const std::string reply = to_ephemeral_json(*reply_with(markup).reply);
+    const auto ignore = [](const ApiOutcome&) {};
+    if (!sender.response_url.empty()) {
+      context.call_soon(
+          {.installation = sender.installation(), .method = kRespond, .url = sender.response_url},
+          response_arguments(reply, false), ignore);
+    } else if (!sender.channel_id.empty()) {
+      context.call_soon({sender.installation(), kPostEphemeral},
+                        ephemeral_arguments(sender.channel_id, sender.user_id, reply), ignore);
+    }
+  };
+}
+
+}  // namespace slack::incident

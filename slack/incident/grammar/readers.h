@@ -1,0 +1,77 @@
+// The readers for verbs whose arguments follow them. A reader returns nothing if
+// the arguments do not fit, so that the line can become a task.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "slack/incident/grammar/reading.h"
+
+namespace slack::incident::grammar {
+
+struct Call {
+  const Input& input;
+  const Token& verb;
+  Tokens arguments;
+  // Whether the user marked the line as a command, with a colon after the verb or "set" before it.
+  // The colon is not among the arguments.
+  bool marked = false;
+};
+
+// --- query_readers.cc ---
+
+// Reads the filters of `list`. `has_verb` is false if the line may consist of filters alone.
+[[nodiscard]] Match read_filter(const Input& input, Tokens tokens, bool has_verb);
+[[nodiscard]] Match read_note(const Call& call);
+[[nodiscard]] Match read_history(const Call& call);
+[[nodiscard]] Match read_format(const Call& call);
+[[nodiscard]] Match read_topic(const Call& call);
+[[nodiscard]] Match read_period(const Call& call);
+
+// --- declaration.cc ---
+
+[[nodiscard]] Match read_declaration(const Call& call);
+[[nodiscard]] Match read_severity(const Call& call);
+// The severity that has `key` as its name or label, or nullptr.
+[[nodiscard]] const Severity* severity_called(std::string_view key, const Vocabulary& vocabulary);
+// Whether the token mixes letters and digits, as a label such as "P1" does.
+[[nodiscard]] bool is_code_word(const Token& token);
+
+// --- incident_readers.cc ---
+
+[[nodiscard]] Match read_title(const Call& call);
+// Reads "lead @ann", "@ann is the lead" or "make me lead".
+[[nodiscard]] Match read_lead(Tokens tokens);
+[[nodiscard]] Match read_role(const Call& call);
+[[nodiscard]] Match read_phase(const Call& call);
+[[nodiscard]] Match read_status_update(const Call& call);
+[[nodiscard]] Match read_resolution(const Call& call);
+[[nodiscard]] Match read_playbook(const Call& call);
+[[nodiscard]] Match read_duration(const Call& call);
+[[nodiscard]] bool is_phase(const Token& token);
+// Whether the tokens are only padding, or words such as "this incident".
+[[nodiscard]] bool means_incident(Tokens tokens);
+
+// --- exact.cc ---
+//
+// The exact forms, which can express any text and any combination of incident fields. to_text()
+// uses them where the ordinary form would be read differently.
+//
+//   add [users] [!status] --text TEXT
+//   [reassign] TASK [users] [-users] [!status] --text TEXT
+//   note [TASK] --text TEXT
+//   declare [--new | --private] [sev N] [user] --text TITLE
+//   incident [sev N] [lead USER | none] [status PHASE] [--title LINE] [--text UPDATE]
+//
+// `--text` takes the rest of the message. `--title` takes the rest of its line, so a `--text` after
+// it starts the next line.
+
+inline constexpr std::string_view kTextFlag = "--text ";
+inline constexpr std::string_view kTitleFlag = "--title ";
+
+// If `message` starts with an exact form, removes it and returns its command.
+[[nodiscard]] std::optional<Command> take_exact_form(std::string_view& message,
+                                                     const Vocabulary& vocabulary);
+
+}  // namespace slack::incident::grammar

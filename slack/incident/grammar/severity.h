@@ -1,0 +1,20 @@
+// The severity levels that an incident can have.
+#pragma once
+
+#include <span>
+#include <string>
+
+namespace slack::incident {
+
+struct Severity {
+  std::string name;   // Stored, and typed after `sev`: 1 to 16 of a-z and 0-9.
+  std::string label;  // Shown to users, and accepted in place of the name. Plain text.
+  std::string description{};
+
+  bool operator==(const Severity&) const = default;
+};
+
+// "1" to "4", labelled "SEV1" to "SEV4". The most severe comes first.
+[[nodiscard]] std::span<const Severity> standard_severities();
+
+}  // namespace slack::incident

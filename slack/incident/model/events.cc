@@ -1,0 +1,124 @@
+#include "slack/incident/model/events.h"
+
+#include <algorithm>
+#include <array>
+
+#include "crdt/base/byte_io.h"
+#include "crdt/base/hash64.h"
+#include "crdt/types/handled_set.h"
+#include "slack/feature/packed.h"
+#include "slack/feature/timeline_key.h"
+
+namespace slack::incident {
+namespace {
+
+constexpr char kActivityForm = 3;  // 1 and 2 are Entry and Detail in timeline.h.
+
+struct EventInfo {
+  std::string_view name;
+  std::optional<FieldKind> field{};
+};
+
+// Indexed by EventType.
+constexpr std::array<EventInfo, 32> kEventInfo{{
+    {"task.added"},
+    {"task.edited", FieldKind::kText},
+    {"task.status_changed", FieldKind::kStatus},
+    {"task.finished", FieldKind::kStatus},
+    {"task.reopened", FieldKind::kStatus},
+    {"task.assigned", FieldKind::kAssignee},
+    {"task.unassigned", FieldKind::kAssignee},
+    {"task.removed", FieldKind::kRemoved},
+    {"task.restored", FieldKind::kRemoved},
+    {"task.moved", FieldKind::kPosition},
+    {"followup.created"},
+    {"note.added"},
+    {"note.removed"},
+    {"incident.declared", FieldKind::kDeclared},
+    {"incident.withdrawn", FieldKind::kDeclared},
+    {"incident.renamed", FieldKind::kTitle},
+    {"incident.severity_changed", FieldKind::kSeverity},
+    {"incident.lead_changed", FieldKind::kLead},
+    {"incident.role_changed", FieldKind::kRole},
+    {"incident.phase_changed", FieldKind::kPhase},
+    {"incident.resolved", FieldKind::kPhase},
+    {"incident.reopened", FieldKind::kPhase},
+    {"update.posted", FieldKind::kUpdate},
+    {"update.withdrawn", FieldKind::kUpdate},
+    {"playbook.applied", FieldKind::kPlaybook},
+    {"playbook.withdrawn", FieldKind::kPlaybook},
+    {"reminders.snoozed", FieldKind::kSnooze},
+    {"message.pinned", FieldKind::kPinned},
+    {"message.unpinned", FieldKind::kPinned},
+    {"message.edited"},
+    {"message.deleted"},
+    {"conflict.settled"},
+}};
+static_assert(kEventInfo.size() == static_cast<std::size_t>(EventType::kConflictSettled) + 1);
+
+auto texts_of(auto& event) {
+  return std::array{&event.task,   &event.label, &event.subject,
+                    &event.before, &event.after, &event.displaced};
+}
+
+std::optional<Event> decode_event(std::string_view bytes) {
+  crdt::ByteReader in(bytes);
+  const auto* info = std::ranges::find(kEventInfo, in.short_run(), &EventInfo::name);
+  if (info == kEventInfo.end()) return std::nullopt;
+  Event event{static_cast<EventType>(info - kEventInfo.begin())};
+  for (std::string* text : texts_of(event)) *text = in.short_run();
+  return event;
+}
+
+}  // namespace
+
+std::string_view name_of(EventType type) { return kEventInfo[static_cast<std::size_t>(type)].name; }
+
+std::optional<FieldId> Event::field() const {
+  const auto kind = kEventInfo[static_cast<std::size_t>(type)].field;
+  return kind ? std::optional(FieldId{*kind, task, subject}) : std::nullopt;
+}
+
+CausalOrder order_after(const crdt::Document& document, crdt::WallTime time) {
+  const crdt::WallTime latest = std::max(time, time_of(crdt::last_handled(document)));
+  CausalOrder order{static_cast<std::uint64_t>(unix_seconds(latest))};
+  for (const auto& [replica, counter] : document.context().entries()) order.clock += counter;
+  return order;
+}
+
+crdt::Record activity_record(std::string_view document_key, const Activity& activity) {
+  crdt::ByteWriter out;
+  out.reserve(192).octet(kActivityForm).number(activity.request.high).number(activity.request.low);
+  pack_into(out, activity.time);
+  out.short_run(activity.actor).varint(activity.order.second).varint(activity.order.clock);
+  out.varint(activity.undoes.high).varint(activity.undoes.low).varint(activity.events.size());
+  for (const Event& event : activity.events) {
+    crdt::ByteWriter one;
+    one.reserve(128).short_run(name_of(event.type));
+    for (const std::string* text : texts_of(event)) one.short_run(*text);
+    out.short_run(one.take());
+  }
+  crdt::Bytes value = out.take();
+  const crdt::RequestId name{activity.request.high, crdt::hash64(value)};
+  return {timeline_key(document_key, activity.time, name), std::move(value)};
+}
+
+bool is_activity(std::string_view record_value) { return record_value.starts_with(kActivityForm); }
+
+crdt::Result<Activity> decode_activity(std::string_view record_value) {
+  if (!is_activity(record_value)) return crdt::Error("not an activity record");
+  crdt::ByteReader in(record_value.substr(1));
+  Activity activity;
+  activity.request = {in.number(), in.number()};
+  unpack_from(in, activity.time);
+  activity.actor = in.short_run();
+  activity.order = {in.varint(), in.varint()};
+  activity.undoes = {in.varint(), in.varint()};
+  for (std::uint64_t left = in.varint(); left > 0 && !in.bad(); --left) {
+    if (auto event = decode_event(in.short_run())) activity.events.push_back(*std::move(event));
+  }
+  if (in.bad()) return crdt::Error("the activity record is truncated");
+  return activity;
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,129 @@
+#include "slack/incident/model/field.h"
+
+#include <algorithm>
+#include <array>
+
+#include "crdt/base/planted.h"
+#include "crdt/document/path.h"
+#include "crdt/types/handled_set.h"
+#include "crdt/types/mv_register.h"
+#include "slack/incident/grammar/command.h"
+#include "slack/outbound/markup.h"
+
+namespace slack::incident {
+namespace {
+
+// Indexed by FieldKind. A name that ends in a slash is followed by the subject.
+constexpr std::array<std::string_view, 15> kFieldNames{
+    "text", "status", "who/",  "removed", "top",       "declared", "title", "severity",
+    "lead", "role/",  "phase", "update",  "playbook/", "snooze",   "pinned"};
+
+// Whether `leaf` is from a second handling of its request whose first value has been replaced.
+bool is_echo(const crdt::Document& document, crdt::Document::Siblings siblings,
+             const crdt::Leaf& leaf) {
+  if (crdt::planted(crdt::Bug::kEchoShown)) return false;
+  const auto alive = std::ranges::count_if(
+      siblings, [&](const crdt::Leaf& other) { return other.stamp.request == leaf.stamp.request; });
+  return static_cast<std::size_t>(alive) < crdt::handled_marks(document, leaf.stamp.request).size();
+}
+
+}  // namespace
+
+std::string FieldId::path() const {
+  const std::string_view name = kFieldNames[static_cast<std::size_t>(kind)];
+  if (kind == FieldKind::kPinned) return "m/" + subject + '/' + std::string(name);
+  std::string path = kind < FieldKind::kDeclared ? "t/" + task + '/' : "i/";
+  return path.append(name).append(subject);
+}
+
+std::optional<FieldId> FieldId::from_path(std::string_view path) {
+  if (path.size() < 3 || path.size() > crdt::kPathBytesMax) return std::nullopt;
+  std::string_view rest = path.substr(2);
+  const std::string_view owner = path.starts_with("i/") ? "" : rest.substr(0, rest.find('/'));
+  if (!owner.empty()) rest.remove_prefix(std::min(owner.size() + 1, rest.size()));
+  for (std::size_t i = 0; i < kFieldNames.size(); ++i) {
+    if (!rest.starts_with(kFieldNames[i])) continue;
+    FieldId id{static_cast<FieldKind>(i)};
+    if (id.kind < FieldKind::kDeclared) id.task = owner;
+    if (id.kind == FieldKind::kPinned) id.subject = owner;
+    if (kFieldNames[i].ends_with('/')) id.subject = rest.substr(kFieldNames[i].size());
+    if (id.path() == path) return id;
+  }
+  return std::nullopt;
+}
+
+bool shows_conflicts(FieldKind kind) {
+  using enum FieldKind;
+  return kind <= kAssignee || (kind >= kTitle && kind <= kPhase);
+}
+
+std::string_view initial_value(FieldKind kind, const StatusSet& statuses) {
+  using enum FieldKind;
+  if (kind == kStatus) return statuses.initial().name;
+  if (kind == kPhase) return kInvestigating;
+  const bool flag = kind == kAssignee || kind == kRemoved || kind == kDeclared ||
+                    kind == kPlaybook || kind == kPinned;
+  return flag ? kOff : "";
+}
+
+crdt::WallTime Field::time() const {
+  return shown == nullptr ? crdt::WallTime{} : time_of(shown->rank);
+}
+
+Field read_field(const crdt::Document& document, std::string_view path) {
+  return read_field(document, path, document.at(path));
+}
+
+Field read_field(const crdt::Document& document, std::string_view path,
+                 crdt::Document::Siblings siblings) {
+  Field field;
+  if (siblings.empty()) return field;
+  field.shown = &siblings.front();
+  if (siblings.size() == 1) return field;
+  const auto values = crdt::MvRegister(std::string(path)).values(document);
+  // A re-signed retry can have a later timestamp than the change that replaced its original.
+  const auto own = std::ranges::find_if(
+      values, [&](const crdt::Leaf* leaf) { return !is_echo(document, siblings, *leaf); });
+  field.shown = own == values.end() ? values.front() : *own;
+  for (const crdt::Leaf* leaf : values) {
+    // A task's initial value does not compete with an edit.
+    const bool created = leaf->rank == crdt::kLowestRank && field.shown->rank > leaf->rank;
+    if (leaf == field.shown || created || is_echo(document, siblings, *leaf)) continue;
+    field.rivals.push_back(leaf);
+  }
+  return field;
+}
+
+std::string markup_path(std::string_view task) { return "t/" + std::string(task) + "/markup"; }
+
+std::string markup_of(const crdt::Leaf& text, crdt::Document::Siblings markups) {
+  for (const crdt::Leaf& markup : markups) {
+    if (markup.stamp.request == text.stamp.request) return markup.value;
+  }
+  return markup_from_plain(text.value);
+}
+
+std::string value_of(const crdt::Document& document, const FieldId& id, const crdt::Leaf& leaf) {
+  if (id.kind != FieldKind::kText) return leaf.value;
+  return markup_of(leaf, document.at(markup_path(id.task)));
+}
+
+std::vector<Conflict> find_conflicts(const crdt::Document& document, std::string_view prefix) {
+  std::vector<Conflict> conflicts;
+  const auto& groups = document.groups();
+  for (auto group = groups.lower_bound(prefix);
+       group != groups.end() && group->first.starts_with(prefix); ++group) {
+    const crdt::Document::Group& leaves = group->second;
+    for (std::size_t i = 1; i < leaves.size(); ++i) {
+      const std::string& path = leaves[i].path;
+      if (path != leaves[i - 1].path || (i > 1 && path == leaves[i - 2].path)) continue;
+      const auto id = FieldId::from_path(path);
+      if (!id || !shows_conflicts(id->kind)) continue;
+      Field field = read_field(document, path);
+      if (field.in_conflict()) conflicts.push_back({*id, std::move(field)});
+    }
+  }
+  return conflicts;
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,31 @@
+// Reads an incident's activities in causal order.
+#pragma once
+
+#include <set>
+#include <vector>
+
+#include "slack/feature/context.h"
+#include "slack/incident/model/channel_key.h"
+#include "slack/incident/model/events.h"
+
+namespace slack::incident {
+
+// Bounds the memory and time of one read. Of a longer history, the newest records are kept.
+inline constexpr std::size_t kHistoryRecordsMax = 20'000;
+
+using History = std::vector<Activity>;
+
+// Builds a history from timeline records. Each request appears once, even if several peers handled
+// it. A request that has only an Entry, as release 0.1.0 wrote, gets one event without values.
+[[nodiscard]] History to_history(const std::vector<crdt::Bytes>& records);
+
+// Reads the activities since `since` of the incident and of those merged into it. Leaves document
+// pointers valid. Fails if a record is corrupt.
+[[nodiscard]] crdt::Result<History> load_history(FeatureContext& context, const ChannelId& id,
+                                                 const crdt::Document& document,
+                                                 crdt::WallTime since = {});
+
+// Returns the requests that have been undone and not redone.
+[[nodiscard]] std::set<crdt::RequestId> undone_requests(const History& history);
+
+}  // namespace slack::incident

@@ -1,0 +1,65 @@
+#include "slack/incident/model/incident.h"
+
+#include <algorithm>
+
+#include "crdt/base/number_in.h"
+#include "crdt/document/path.h"
+#include "slack/incident/grammar/command.h"
+
+namespace slack::incident {
+namespace {
+
+void read_declaration(const crdt::Document& document, Incident& incident) {
+  const std::string path = FieldId{FieldKind::kDeclared}.path();
+  const Field field = read_field(document, path);
+  incident.declared = field.value() == kOn;
+  if (!incident.declared) return;
+  // Both sides of a partition can declare. The incident began with the first.
+  const crdt::Leaf* first = field.shown;
+  for (const crdt::Leaf& leaf : document.at(path)) {
+    if (leaf.value == kOn && leaf.rank < first->rank) first = &leaf;
+  }
+  incident.declared_at = time_of(first->rank);
+  incident.declared_by = first->stamp.author;
+}
+
+}  // namespace
+
+std::string_view Incident::phase_name() const {
+  return phase.value().empty() ? kInvestigating : phase.value();
+}
+
+bool Incident::resolved() const { return declared && phase.value() == kResolved; }
+
+Incident read_incident(const crdt::Document& document, const ChannelId& id) {
+  Incident incident;
+  incident.channel = ChannelId::from_name(read_field(document, kAddressPath).value());
+  if (!incident.channel && !id.is_placeholder()) incident.channel = id;
+  incident.direct = id.channel.starts_with('D') || document.winner(kDirectPath) != nullptr;
+  incident.merged_into = ChannelId::from_name(read_field(document, kMergedPath).value());
+  read_declaration(document, incident);
+  if (!incident.declared) return incident;
+  const auto read = [&](FieldKind kind) { return read_field(document, FieldId{kind}.path()); };
+  incident.title = read(FieldKind::kTitle);
+  incident.severity = read(FieldKind::kSeverity);
+  incident.lead = read(FieldKind::kLead);
+  incident.phase = read(FieldKind::kPhase);
+  incident.update = read(FieldKind::kUpdate);
+  const auto until = crdt::number_in<std::uint32_t>(read(FieldKind::kSnooze).value());
+  incident.snoozed_until = crdt::WallTime(std::chrono::seconds(until.value_or(0)));
+  crdt::for_each_below(document, "i/role", [&](const auto& path, auto leaves, auto role) {
+    const std::string_view user = read_field(document, path, leaves).value();
+    if (!user.empty()) incident.roles.emplace_back(role, user);
+  });
+  return incident;
+}
+
+std::vector<ChannelId> sources_of(const crdt::Document& document) {
+  std::vector<ChannelId> sources;
+  crdt::for_each_below(document, kSourcesPath, [&](const auto&, auto, std::string_view name) {
+    if (auto source = ChannelId::from_name(name)) sources.push_back(*std::move(source));
+  });
+  return sources;
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,71 @@
+// An incident's own state: everything in its document other than tasks and messages.
+//
+// field.h lists the paths that users change. These say where the incident is:
+//
+//   c/address      "<installation>/<channel>", if that differs from the document's name
+//   c/direct       present if the channel is a group DM
+//   c/merged       the incident that has taken over this one's data (merge.h)
+//   c/from/<name>  an incident that was merged into this one
+//   i/wanted       a ChannelRequest, until the channel exists
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "slack/incident/model/channel_key.h"
+#include "slack/incident/model/field.h"
+
+namespace slack::incident {
+
+inline constexpr std::string_view kAddressPath = "c/address";
+inline constexpr std::string_view kDirectPath = "c/direct";
+inline constexpr std::string_view kMergedPath = "c/merged";
+inline constexpr std::string_view kSourcesPath = "c/from";
+inline constexpr std::string_view kWantedPath = "i/wanted";
+
+// The channel to create for an incident.
+struct ChannelRequest {
+  std::string name;
+  bool is_private = false;
+  std::string user;  // Who declared the incident.
+  std::string team;
+  std::string enterprise;
+
+  static auto fields(auto& self) {
+    return std::tie(self.name, self.is_private, self.user, self.team, self.enterprise);
+  }
+};
+
+// Valid until the document changes.
+struct Incident {
+  std::optional<ChannelId> channel;  // Absent until the channel is created.
+  bool direct = false;               // The channel is a DM or a group DM.
+  std::optional<ChannelId> merged_into;
+
+  bool declared = false;
+  crdt::WallTime declared_at;
+  std::string_view declared_by;
+  Field title;
+  Field severity;
+  Field lead;
+  Field phase;
+  Field update;
+  std::vector<std::pair<std::string_view, std::string_view>> roles;  // Name and user.
+  crdt::WallTime snoozed_until;
+
+  [[nodiscard]] std::string_view phase_name() const;
+  [[nodiscard]] bool resolved() const;
+  [[nodiscard]] bool open() const { return declared && !resolved(); }
+};
+
+// `id` is the document's name.
+[[nodiscard]] Incident read_incident(const crdt::Document& document, const ChannelId& id);
+
+// Returns the incidents that were merged into this one.
+[[nodiscard]] std::vector<ChannelId> sources_of(const crdt::Document& document);
+
+}  // namespace slack::incident

@@ -1,0 +1,178 @@
+#include "slack/incident/model/links.h"
+
+#include <algorithm>
+#include <map>
+
+#include "crdt/document/context_hash.h"
+#include "slack/feature/token_store.h"
+#include "slack/inbound/slash_command.h"
+#include "slack/incident/model/incident.h"
+#include "slack/incident/model/merge.h"
+
+namespace slack::incident {
+namespace {
+
+struct Link {
+  std::string scope;
+  ChannelId incident;
+  crdt::Rank rank;
+};
+
+std::string link_key(const std::string& channel) { return std::string(kLinkKeyPrefix) + channel; }
+std::string grid_key(const Tenant& tenant) { return "grid/" + tenant.enterprise; }
+
+const std::string& installation_id(const Tenant& tenant) {
+  return tenant.organization_wide ? tenant.enterprise : tenant.team;
+}
+
+std::set<std::string> link_scopes(const Tenant& tenant) {
+  std::set<std::string> scopes{tenant.team, tenant.enterprise};
+  std::erase_if(scopes, [](const std::string& scope) { return !is_slack_id(scope); });
+  return scopes;
+}
+
+bool is_stored(FeatureContext& context, const std::string& key) {
+  static const std::uint64_t kEmpty = crdt::context_hash({});
+  const auto version = context.version(key);
+  return !version || *version != kEmpty;
+}
+
+crdt::Document read_or_empty(FeatureContext& context, const std::string& key) {
+  if (!is_stored(context, key)) return {};
+  auto document = context.copy_of(key);
+  return document ? *std::move(document) : crdt::Document();
+}
+
+std::vector<Link> read_links(const crdt::Document& document) {
+  std::vector<Link> links;
+  for (const crdt::Leaf& leaf : document.leaves()) {
+    auto incident = ChannelId::from_key(leaf.path);
+    if (!incident) continue;
+    links.push_back({leaf.path.substr(0, leaf.path.find('/')), *std::move(incident), leaf.rank});
+  }
+  return links;
+}
+
+// Returns the linked incidents, then those stored under the channel's id in any of the tenant's
+// installations. If there is none, returns the default.
+std::vector<ChannelId> incidents_of(FeatureContext& context, const Tenant& tenant,
+                                    const std::string& channel) {
+  const ChannelId own{installation_id(tenant), channel};
+  const crdt::Document links = read_or_empty(context, link_key(channel));
+  const bool on_grid = is_slack_id(tenant.enterprise);
+  if (links.empty() && !on_grid) return {own};
+  std::set<std::string> installations = link_scopes(tenant);
+  std::vector<ChannelId> incidents = linked_incidents(links, installations);
+  if (on_grid) {
+    const crdt::Document workspaces = read_or_empty(context, grid_key(tenant));
+    for (const auto& [team, leaves] : workspaces.groups()) installations.insert(team);
+  }
+  for (const std::string& installation : installations) {
+    const ChannelId candidate{installation, channel};
+    if (std::ranges::find(incidents, candidate) == incidents.end() &&
+        is_stored(context, candidate.incident_key())) {
+      incidents.push_back(candidate);
+    }
+  }
+  if (incidents.empty()) incidents.push_back(own);
+  return incidents;
+}
+
+// New links get consecutive ranks from `first`, which keeps the order of `incidents`.
+bool write_links(FeatureContext& context, const Tenant& tenant, const std::string& channel,
+                 const std::vector<ChannelId>& incidents, crdt::Rank first) {
+  return context.update(link_key(channel), {}, [&](crdt::Edit& edit) {
+    for (const ChannelId& incident : incidents) {
+      for (const std::string& scope : link_scopes(tenant)) {
+        const std::string path = scope + '/' + incident.name();
+        if (edit.document().at(path).empty()) edit.write_ranked(path, "", first, edit.stamp());
+      }
+      ++first.micros;
+    }
+  });
+}
+
+bool write_address(FeatureContext& context, const ChannelId& incident, const ChannelId& address) {
+  return context.update(incident.incident_key(), context.slack_time(), [&](crdt::Edit& edit) {
+    if (read_incident(edit.document(), incident).channel == address) return;
+    edit.write(kAddressPath, address.name());
+  });
+}
+
+// Every workspace that shares a channel could post to it. Changing between them without need would
+// make the board uneditable, because each has its own bot.
+void update_installation(FeatureContext& context, const ChannelId& incident, const Tenant& tenant) {
+  const auto document = context.document(incident.incident_key());
+  const auto address = document ? read_incident(**document, incident).channel : std::nullopt;
+  const std::string& own = installation_id(tenant);
+  if (!address || address->installation == own) return;
+  const TokenStore tokens(context);
+  const bool replaced =
+      tokens.access_token({address->installation}).empty() && !tokens.access_token({own}).empty();
+  if (tenant.organization_wide || replaced) {
+    write_address(context, incident, {own, address->channel});
+  }
+}
+
+}  // namespace
+
+std::vector<ChannelId> linked_incidents(const crdt::Document& document,
+                                        std::set<std::string> scopes) {
+  const std::vector<Link> links = read_links(document);
+  std::set<ChannelId> found;
+  for (std::size_t known = 0; known != scopes.size() + found.size();) {
+    known = scopes.size() + found.size();
+    for (const Link& link : links) {
+      if (scopes.contains(link.scope)) found.insert(link.incident);
+      if (found.contains(link.incident)) scopes.insert(link.scope);
+    }
+  }
+  std::set<std::pair<crdt::Rank, ChannelId>> ranked;
+  for (const Link& link : links) ranked.emplace(link.rank, link.incident);
+  std::vector<ChannelId> incidents;
+  for (const auto& [rank, incident] : ranked) {
+    if (found.erase(incident) > 0) incidents.push_back(incident);
+  }
+  return incidents;
+}
+
+ChannelId find_incident(FeatureContext& context, const Tenant& tenant, const std::string& channel) {
+  return incidents_of(context, tenant, channel).front();
+}
+
+void claim_channel(FeatureContext& context, const Tenant& tenant, const std::string& channel) {
+  const bool on_grid = is_slack_id(tenant.enterprise);
+  if (!on_grid && !is_stored(context, link_key(channel))) return;
+  const std::vector<ChannelId> incidents = incidents_of(context, tenant, channel);
+  if (on_grid && is_slack_id(tenant.team)) {
+    context.update(grid_key(tenant), context.slack_time(), [&](crdt::Edit& edit) {
+      if (edit.document().at(tenant.team).empty()) edit.write(tenant.team, "");
+    });
+  }
+  const crdt::Rank now{context.slack_time().time_since_epoch().count()};
+  if (!write_links(context, tenant, channel, incidents, now)) return;
+  merge_incidents(context, incidents);
+  update_installation(context, incidents.front(), tenant);
+}
+
+bool move_incident(FeatureContext& context, const ChannelId& incident, const Tenant& tenant,
+                   const std::string& channel) {
+  // The lowest rank puts it before an incident that a command in the channel has begun meanwhile.
+  if (!write_links(context, tenant, channel, {incident}, crdt::kLowestRank) ||
+      !write_address(context, incident, {installation_id(tenant), channel})) {
+    return false;
+  }
+  claim_channel(context, tenant, channel);
+  return true;
+}
+
+void merge_linked(FeatureContext& context, const std::string& channel) {
+  const crdt::Document document = read_or_empty(context, link_key(channel));
+  std::set<std::vector<ChannelId>> groups;
+  for (const Link& link : read_links(document)) {
+    groups.insert(linked_incidents(document, {link.scope}));
+  }
+  for (const std::vector<ChannelId>& incidents : groups) merge_incidents(context, incidents);
+}
+
+}  // namespace slack::incident

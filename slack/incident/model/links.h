@@ -1,0 +1,46 @@
+// Finds the incident of a Slack channel. This is the only place that does.
+//
+// By default, a channel's incident is named after the channel and the installation. Links cover the
+// other cases: Enterprise Grid, changed channel ids, and incidents that get their channel later.
+//
+//   link/<channel>       has a path "<scope>/<incident>" for each incident that belongs to the channel
+//   grid/<organization>  has a path for each of the organization's workspaces that has used the app
+//
+// A scope is a workspace or an organization. A request sees only the links of its own scopes, and of
+// scopes that share an incident with those, so unrelated installations stay separate. If several
+// incidents are linked, the one with the oldest link is used, and the others are merged into it.
+#pragma once
+
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/feature/context.h"
+#include "slack/incident/model/channel_key.h"
+
+namespace slack::incident {
+
+inline constexpr std::string_view kLinkKeyPrefix = "link/";
+
+// Returns the incidents that a link document has for these scopes, the one to use first.
+[[nodiscard]] std::vector<ChannelId> linked_incidents(const crdt::Document& links,
+                                                      std::set<std::string> scopes);
+
+// Returns the channel's incident, whose document may be empty. Writes nothing, and leaves document
+// pointers valid.
+[[nodiscard]] ChannelId find_incident(FeatureContext& context, const Tenant& tenant,
+                                      const std::string& channel);
+
+// Stores the links that find_incident() has inferred, merges the other incidents of the channel,
+// and points the incident at an installation that can reach the channel. Repeating it is harmless.
+void claim_channel(FeatureContext& context, const Tenant& tenant, const std::string& channel);
+
+// Makes `channel` the channel of `incident`. Returns false if that could not be stored.
+bool move_incident(FeatureContext& context, const ChannelId& incident, const Tenant& tenant,
+                   const std::string& channel);
+
+// Merges the incidents that the channel's links connect, for example after a partition.
+void merge_linked(FeatureContext& context, const std::string& channel);
+
+}  // namespace slack::incident

@@ -1,0 +1,64 @@
+#include "slack/incident/model/merge.h"
+
+#include "crdt/document/path.h"
+#include "slack/incident/model/incident.h"
+#include "slack/incident/model/tasks.h"
+
+namespace slack::incident {
+namespace {
+
+// Requests for background work are left out. Their removal cannot be copied, so they would return.
+bool is_merged_path(std::string_view path) {
+  if (path.starts_with("m/")) return !path.ends_with("/task");
+  return path.starts_with("t/") || (path.starts_with("i/") && path != kWantedPath);
+}
+
+void copy_fields(const crdt::Document& source, crdt::Edit& edit) {
+  const crdt::Document& target = edit.document();
+  for (const auto& [name, leaves] : source.groups()) {
+    for (const crdt::Leaf& leaf : leaves) {
+      if (!is_merged_path(leaf.path) || &leaf != read_field(source, leaf.path).shown) continue;
+      const crdt::Leaf* held = target.winner(leaf.path);
+      if (held != nullptr && held->rank >= leaf.rank) continue;
+      edit.write_ranked(leaf.path, leaf.value, leaf.rank, leaf.stamp);
+    }
+  }
+  const std::uint32_t number = read_minted(source, "").number_max;
+  if (number > read_minted(target, "").number_max) edit.write(kNumberPath, std::to_string(number));
+}
+
+void mark_merged(FeatureContext& context, const ChannelId& id, const std::string& into) {
+  context.update(id.incident_key(), context.slack_time(), [&](crdt::Edit& edit) {
+    if (read_field(edit.document(), kMergedPath).value() == into) return;
+    into.empty() ? edit.remove(kMergedPath) : edit.write(kMergedPath, into);
+  });
+}
+
+}  // namespace
+
+bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& target) {
+  const auto document = context.copy_of(source.incident_key());
+  if (!document) return false;
+  std::vector<ChannelId> sources = sources_of(*document);
+  sources.push_back(source);
+  return context.update(target.incident_key(), context.slack_time(), [&](crdt::Edit& edit) {
+    copy_fields(*document, edit);
+    for (const ChannelId& id : sources) {
+      const std::string path = std::string(kSourcesPath) + '/' + id.name();
+      if (id != target && edit.document().at(path).empty()) edit.write(path, "");
+    }
+  });
+}
+
+void merge_incidents(FeatureContext& context, const std::vector<ChannelId>& incidents) {
+  if (incidents.size() < 2) return;
+  const ChannelId& target = incidents.front();
+  mark_merged(context, target, "");
+  for (const ChannelId& source : incidents) {
+    if (source != target && absorb(context, source, target)) {
+      mark_merged(context, source, target.name());
+    }
+  }
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,20 @@
+// Merges incidents that turn out to belong to one channel.
+//
+// Fields are copied with their timestamps and authors, and the later value of each wins. The source
+// keeps its data, so repeating the merge picks up what an older or partitioned peer writes to it.
+#pragma once
+
+#include <vector>
+
+#include "slack/feature/context.h"
+#include "slack/incident/model/channel_key.h"
+
+namespace slack::incident {
+
+// Copies what `target` lacks. Writes nothing if it lacks nothing. Returns false if that failed.
+bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& target);
+
+// Merges all incidents into the first, and marks the others as merged.
+void merge_incidents(FeatureContext& context, const std::vector<ChannelId>& incidents);
+
+}  // namespace slack::incident

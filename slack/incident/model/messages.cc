@@ -1,0 +1,74 @@
+#include "slack/incident/model/messages.h"
+
+#include "crdt/base/number_in.h"
+#include "slack/feature/packed.h"
+#include "slack/inbound/slash_command.h"
+#include "slack/outbound/markup.h"
+#include "slack/outbound/web_api.h"
+
+namespace slack::incident {
+namespace {
+
+std::string message_group(std::string_view ts) { return "m/" + std::string(ts); }
+
+bool supersedes(const MessageContent& a, const MessageContent& b) {
+  return std::tie(a.deleted, a.edited) > std::tie(b.deleted, b.edited);
+}
+
+std::optional<MessageContent> read_content(const crdt::Document& document, std::string_view ts) {
+  std::optional<MessageContent> newest;
+  for (const crdt::Leaf& leaf : document.at(message_group(ts) + "/content")) {
+    auto content = unpack<MessageContent>(leaf.value);
+    if (!newest || supersedes(content, *newest)) newest = std::move(content);
+  }
+  return newest;
+}
+
+}  // namespace
+
+MessageContent content_of(const UserMessage& message) {
+  // With four bytes per character, both the markup and its plain text fit into a field.
+  constexpr std::size_t kShownMax = 2000;
+  constexpr std::size_t kCharsMax = 3000;
+  return {is_slack_id(message.user) ? message.user : "",
+          shorten(to_markup(message.text), kShownMax, kCharsMax),
+          is_ts(message.thread_ts) ? message.thread_ts : ""};
+}
+
+crdt::WallTime time_of_ts(std::string_view ts) {
+  if (!is_ts(ts)) return {};
+  const std::size_t dot = ts.find('.');
+  const auto seconds = crdt::number_in<std::uint32_t>(ts.substr(0, dot));
+  const auto micros = crdt::number_in<std::uint32_t>(ts.substr(dot + 1, 6));
+  return crdt::WallTime(std::chrono::seconds(seconds.value_or(0))) +
+         std::chrono::microseconds(micros.value_or(0));
+}
+
+std::string task_request_path(std::string_view ts) { return message_group(ts) + "/task"; }
+
+bool is_tracked(const crdt::Document& document, std::string_view ts) {
+  return document.winner(FieldId{FieldKind::kPinned, {}, std::string(ts)}.path()) != nullptr;
+}
+
+std::vector<TrackedMessage> read_messages(const crdt::Document& document) {
+  std::vector<TrackedMessage> messages;
+  const auto& groups = document.groups();
+  for (auto group = groups.lower_bound("m/");
+       group != groups.end() && group->first.starts_with("m/"); ++group) {
+    const std::string ts = group->first.substr(2);
+    const crdt::Leaf* task = document.winner(task_request_path(ts));
+    messages.push_back(
+        {ts, read_field(document, FieldId{FieldKind::kPinned, {}, ts}.path()).value() == kOn,
+         read_content(document, ts), task == nullptr ? "" : task->stamp.author});
+  }
+  return messages;
+}
+
+bool store_content(crdt::Edit& edit, std::string_view ts, const MessageContent& content) {
+  const auto stored = read_content(edit.document(), ts);
+  if (stored && !supersedes(content, *stored)) return false;
+  edit.write(message_group(ts) + "/content", pack(content));
+  return true;
+}
+
+}  // namespace slack::incident

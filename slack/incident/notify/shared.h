@@ -1,0 +1,59 @@
+// The in-memory state that the incident feature and the notice feature of one replica share.
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "slack/incident/model/incident.h"
+#include "slack/incident/model/merge_queue.h"
+#include "slack/incident/settings/store.h"
+
+namespace slack::incident {
+
+// Lists the incidents that are open or have assigned open tasks. It is rebuilt at startup.
+class Directory {
+ public:
+  struct Entry {
+    std::string channel;
+    bool open = false;
+    std::vector<std::uint32_t> assignees;  // Hashes, to save memory.
+
+    // Can be true by a hash collision.
+    [[nodiscard]] bool may_have(std::string_view user) const;
+  };
+
+  void update(const ChannelId& id, const crdt::Document& document, const Incident& incident,
+              const StatusSet& statuses);
+  [[nodiscard]] const std::map<ChannelId, Entry>& entries() const { return entries_; }
+
+ private:
+  std::map<ChannelId, Entry> entries_;
+};
+
+// Remembers for a short time which channels Slack has said are public.
+class Visibility {
+ public:
+  static constexpr std::chrono::seconds kValidFor{60};
+
+  // Returns nothing if Slack has to be asked.
+  [[nodiscard]] std::optional<bool> is_public(const ChannelId& channel, crdt::Instant now) const;
+  // Takes the result of conversations.info. A refusal counts as not public.
+  void learn(const ChannelId& channel, crdt::Instant now, const ApiOutcome& outcome);
+  void forget(const ChannelId& channel) { known_.erase(channel); }
+
+ private:
+  std::map<ChannelId, std::pair<bool, crdt::Instant>> known_;
+};
+
+struct Shared {
+  bool calls_slack = false;  // Whether this peer runs the notice feature.
+  SettingsCache settings;
+  Directory directory;
+  Visibility visibility;
+  MergeQueue merges;
+};
+
+}  // namespace slack::incident

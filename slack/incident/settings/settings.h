@@ -1,0 +1,84 @@
+// The incident settings, which operators store in replicated config. See docs/incident-settings.md.
+#pragma once
+
+#include <chrono>
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/base/result.h"
+#include "slack/incident/grammar/severity.h"
+#include "slack/incident/grammar/status_set.h"
+
+namespace slack::incident {
+
+inline constexpr std::string_view kSettingsKey = "incident/settings";
+inline constexpr std::string_view kPlaybookKeyPrefix = "incident/playbooks/";
+inline constexpr std::size_t kPlaybookTasksMax = 30;  // More than a board shows.
+
+// Who may do something. The entries are user ids, "anyone" and "lead".
+struct Permission {
+  std::set<std::string, std::less<>> allowed{"anyone"};
+
+  [[nodiscard]] bool permits(std::string_view user, std::string_view lead) const {
+    return allowed.contains("anyone") || allowed.contains(user) ||
+           (user == lead && allowed.contains("lead"));
+  }
+};
+
+// How long each condition lasts before its reminder. Zero turns the reminder off.
+struct ReminderDelays {
+  std::chrono::minutes no_lead{10};
+  std::chrono::minutes overdue_update{30};
+  std::chrono::minutes stale_task{60};
+};
+
+// Emoji names without colons. An empty name turns the reaction off.
+struct Reactions {
+  std::string add_task = "ballot_box_with_check";
+  std::string timeline = "pushpin";
+  std::string take = "raising_hand";
+  std::string done = "white_check_mark";
+};
+
+struct Settings {
+  StatusSet statuses = StatusSet::standard();
+  std::vector<Severity> severities{standard_severities().begin(), standard_severities().end()};
+  ReminderDelays reminders;
+  Reactions reactions;
+  Permission declare;
+  Permission resolve;  // Also covers reopening.
+  // Channel ids by installation. The empty key applies to all other installations.
+  std::map<std::string, std::string> announcements;
+  std::string channel_prefix = "inc-";
+
+  [[nodiscard]] static const Settings& standard();
+
+  // Returns the announcements channel's id, or "" if there is none.
+  [[nodiscard]] std::string announcements_of(const std::string& installation) const;
+  // Returns plain text. A severity that is no longer configured keeps a default label.
+  [[nodiscard]] std::string severity_label(std::string_view name) const;
+};
+
+struct PresetTask {
+  std::string text;  // Markup.
+  std::vector<std::string> assignees{};
+};
+
+struct Playbook {
+  std::string name;
+  std::set<std::string, std::less<>> severities{};  // Setting one of them runs the playbook.
+  std::vector<PresetTask> tasks{};
+};
+
+// An error starts with the JSON path of the invalid value.
+[[nodiscard]] crdt::Result<Settings> parse_settings(std::string_view json);
+[[nodiscard]] crdt::Result<Playbook> parse_playbook(std::string_view name, std::string_view json);
+
+// Checks a value before it is stored under a config key. Accepts any value for other keys.
+[[nodiscard]] crdt::Result<void> validate_config(std::string_view key, std::string_view json);
+
+}  // namespace slack::incident

@@ -1,0 +1,44 @@
+#include "slack/incident/settings/store.h"
+
+#include <utility>
+
+namespace slack::incident {
+namespace {
+
+std::string_view config_value(const crdt::Document& document) {
+  const crdt::Leaf* value = document.winner("value");
+  return value == nullptr ? "null" : std::string_view(value->value);
+}
+
+}  // namespace
+
+const Settings& SettingsCache::get(FeatureContext& context) {
+  static const std::string kKey(kSettingsDocument);
+  const auto version = context.version(kKey);
+  if (!version || *version == version_) return settings_;
+  const auto document = context.copy_of(kKey);
+  if (!document) return settings_;
+  version_ = *version;
+  auto parsed = parse_settings(config_value(*document));
+  if (parsed) {
+    settings_ = *std::move(parsed);
+  } else {
+    context.warn("ignored the invalid config key " + std::string(kSettingsKey) + ": " +
+                 parsed.error().message);
+  }
+  return settings_;
+}
+
+std::vector<Playbook> read_playbooks(FeatureContext& context) {
+  const std::string prefix = "config/" + std::string(kPlaybookKeyPrefix);
+  std::vector<Playbook> playbooks;
+  for (const std::string& key : context.document_keys(prefix, {}, kPlaybooksMax)) {
+    const auto document = context.copy_of(key);
+    if (!document) continue;
+    auto playbook = parse_playbook(key.substr(prefix.size()), config_value(*document));
+    if (playbook && !playbook->tasks.empty()) playbooks.push_back(*std::move(playbook));
+  }
+  return playbooks;
+}
+
+}  // namespace slack::incident

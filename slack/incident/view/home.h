@@ -1,0 +1,23 @@
+// Draws App Home: the open incidents that a user may see, and the user's open tasks.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "slack/incident/model/channel_key.h"
+#include "slack/incident/model/field.h"
+#include "slack/incident/settings/settings.h"
+#include "slack/outbound/blocks.h"
+
+namespace slack::incident {
+
+struct HomeEntry {
+  ChannelId id;
+  crdt::Document document;
+  bool member = false;  // Only members see a channel's tasks.
+};
+
+[[nodiscard]] Message draw_home(const std::string& user, const std::vector<HomeEntry>& entries,
+                                const Settings& settings);
+
+}  // namespace slack::incident

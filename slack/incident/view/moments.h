@@ -1,0 +1,43 @@
+// The timeline as users read it: activities in causal order, with pinned messages placed at the
+// time they were written. Notes that were removed and messages that were deleted are left out.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/incident/model/history.h"
+#include "slack/incident/model/incident.h"
+#include "slack/incident/view/narrate.h"
+
+namespace slack::incident {
+
+// Slack redirects links with this address to the reader's workspace.
+inline constexpr std::string_view kSlackUrl = "https://slack.com/";
+
+struct Moment {
+  crdt::WallTime time;
+  std::string text;  // A sentence in markup.
+};
+
+struct TimelineSource {
+  const crdt::Document& document;
+  const Incident& incident;
+  const History& history;
+  std::string workspace_url{kSlackUrl};
+};
+
+// With `task`, returns only what concerns the task with that id.
+[[nodiscard]] std::vector<Moment> moments_of(const TimelineSource& source, const Narrator& narrator,
+                                             std::string_view task = {});
+
+// Returns the history without notes that were later removed.
+[[nodiscard]] History without_removed_notes(History history);
+
+[[nodiscard]] std::string permalink(std::string_view workspace_url, const std::string& channel,
+                                    std::string_view ts, std::string_view thread_ts);
+// Returns the address of the incident's channel or, with `ts`, of a message in it.
+[[nodiscard]] std::string permalink(const TimelineSource& source, std::string_view ts = {},
+                                    std::string_view thread_ts = {});
+
+}  // namespace slack::incident

@@ -1,0 +1,228 @@
+#include "slack/incident/view/narrate.h"
+
+#include <algorithm>
+#include <set>
+
+#include "crdt/base/number_in.h"
+#include "slack/incident/view/phrases.h"
+#include "slack/outbound/markup.h"
+
+namespace slack::incident {
+namespace {
+
+constexpr std::size_t kSentenceBytesMax = 1200;  // A longer list of deeds starts a new sentence.
+constexpr std::size_t kDeedsPerSentenceMax = 4;
+
+// Describes the events of one activity in turn.
+class DeedWriter {
+ public:
+  DeedWriter(const Narrator& narrator, const Activity& activity)
+      : narrator_(narrator), activity_(activity) {}
+
+  // Returns "" for an event that another one's phrase covers.
+  std::string phrase(const Event& event) {
+    if (event.type == EventType::kTaskAdded && !event.subject.empty()) presets_.insert(event.task);
+    if (presets_.contains(event.task)) return {};
+    if (event.type <= EventType::kFollowUpCreated) return task_phrase(event);
+    if (event.type >= EventType::kDeclared && event.type <= EventType::kReopened) {
+      return incident_phrase(event);
+    }
+    return other_phrase(event);
+  }
+
+ private:
+  // The first mention of a task has its text, and a directly following one is "it".
+  std::string task_name(const Event& event, bool with_text = true) {
+    if (std::exchange(last_task_, event.task) == event.task) return "it";
+    const Task* task = narrator_.task(event.task);
+    if (task == nullptr) return '#' + event.label;
+    return '#' + task->label() + (with_text ? ' ' + in_quotes(task->markup()) : "");
+  }
+
+  std::string value(FieldKind kind, std::string_view text) const {
+    return value_phrase({kind}, text, narrator_.settings);
+  }
+
+  std::size_t count(EventType type) const {
+    return static_cast<std::size_t>(std::ranges::count(activity_.events, type, &Event::type));
+  }
+
+  const Event* find(EventType type) const {
+    const auto found = std::ranges::find(activity_.events, type, &Event::type);
+    return found == activity_.events.end() ? nullptr : &*found;
+  }
+
+  std::string task_phrase(const Event& event) {
+    using enum EventType;
+    const bool self = event.subject == activity_.actor;
+    const std::string status = value(FieldKind::kStatus, event.after);
+    switch (event.type) {
+      case kTaskAdded:
+        return "added " + task_name(event, false) + ' ' + in_quotes(event.after);
+      case kTaskEdited:
+        return "changed the text of " + task_name(event, false) + " to " + in_quotes(event.after);
+      case kTaskFinished:
+        if (event.after == kCanceled) return "canceled " + task_name(event);
+        return "finished " + task_name(event) + (event.after == kDone ? "" : " as " + status);
+      case kTaskReopened:
+        return "reopened " + task_name(event);
+      case kTaskAssigned:
+        if (self) return "took " + task_name(event);
+        return "assigned " + task_name(event) + " to " + mention(event.subject);
+      case kTaskUnassigned:
+        if (self) return "dropped " + task_name(event);
+        return "unassigned " + mention(event.subject) + " from " + task_name(event);
+      case kTaskRemoved:
+        return "removed " + task_name(event);
+      case kTaskRestored:
+        return "restored " + task_name(event);
+      case kTaskMoved:
+        return "moved " + task_name(event) +
+               (activity_.undoes == crdt::RequestId{} ? " to the top" : " back");
+      case kFollowUpCreated:
+        return find(EventType::kResolved) != nullptr ? ""
+                                                     : "made " + task_name(event) + " a follow-up";
+      default:
+        return "set " + task_name(event) + " to " + status;
+    }
+  }
+
+  std::string role_phrase(const Event& event, const std::string& role) const {
+    if (event.after.empty()) return "left the " + role + " role unfilled";
+    if (event.after == activity_.actor) return "took the " + role + " role";
+    return "gave " + mention(event.after) + " the " + role + " role";
+  }
+
+  // A declaration's phrase includes the title and the severity.
+  std::string declaration_phrase() const {
+    const Event* title = find(EventType::kRenamed);
+    const Event* severity = find(EventType::kSeverityChanged);
+    return "declared the incident" + (title ? ' ' + in_quotes(title->after, kTitleCharsMax) : "") +
+           (severity ? " as " + value(FieldKind::kSeverity, severity->after) : "");
+  }
+
+  std::string incident_phrase(const Event& event) const {
+    using enum EventType;
+    if (event.type == kWithdrawn) return "withdrew the incident";
+    if (find(kWithdrawn) != nullptr) return {};
+    const bool declares = find(kDeclared) != nullptr;
+    switch (event.type) {
+      case kDeclared:
+        return declaration_phrase();
+      case kRenamed:
+        if (declares) return {};
+        return event.after.empty() ? "removed the title"
+                                   : "renamed the incident to " + in_quotes(event.after, 150);
+      case kSeverityChanged:
+        if (declares) return {};
+        return (event.before.empty()
+                    ? "set the severity"
+                    : "changed the severity from " + value(FieldKind::kSeverity, event.before)) +
+               " to " + value(FieldKind::kSeverity, event.after);
+      case kLeadChanged:
+        return role_phrase(event, "lead");
+      case kRoleChanged:
+        return role_phrase(event, escaped(event.subject, kRoleCharsMax));
+      case EventType::kResolved:
+        return "resolved the incident" +
+               (count(kFollowUpCreated) == 0
+                    ? ""
+                    : " with " + count_of(count(kFollowUpCreated), "follow-up"));
+      case kReopened:
+        return "reopened the incident";
+      default:
+        return "moved the incident to " + value(FieldKind::kPhase, event.after);
+    }
+  }
+
+  std::string playbook_phrase(const Event& event) const {
+    const auto tasks = std::ranges::count_if(activity_.events, [&](const Event& other) {
+      return other.type == EventType::kTaskAdded && other.subject == event.subject;
+    });
+    return "ran the " + escaped(event.subject, kRoleCharsMax) + " playbook" +
+           (tasks == 0 ? "" : " (" + count_of(static_cast<std::size_t>(tasks), "task") + ')');
+  }
+
+  std::string other_phrase(const Event& event) {
+    using enum EventType;
+    const auto text = [&] { return in_quotes(event.after, narrator_.note_chars_max); };
+    const auto until = crdt::number_in<std::uint32_t>(event.after);
+    switch (event.type) {
+      case kNoteAdded:
+        return (event.task.empty() ? "noted " : "noted on " + task_name(event, false) + ": ") +
+               text();
+      case kNoteRemoved:
+        return "removed a note";
+      case kUpdatePosted:
+        return "posted an update: " + text();
+      case kUpdateWithdrawn:
+        return "withdrew a status update";
+      case kPlaybookApplied:
+        return playbook_phrase(event);
+      case kPlaybookWithdrawn:
+        return "withdrew the " + escaped(event.subject, kRoleCharsMax) + " playbook";
+      case kSnoozed:
+        if (!until) return "resumed the reminders";
+        return "snoozed the reminders for " +
+               duration_text(crdt::WallTime(std::chrono::seconds(*until)) -
+                             std::chrono::floor<std::chrono::seconds>(activity_.time));
+      case kMessagePinned:
+        return "added a message to the timeline";
+      case kMessageUnpinned:
+        return "took a message off the timeline";
+      case kConflictSettled:
+        return "kept " +
+               value_phrase(FieldId::from_path(event.subject).value_or(FieldId{}), event.after,
+                            narrator_.settings) +
+               (event.task.empty() ? "" : " for " + task_name(event));
+      default:
+        return {};
+    }
+  }
+
+  const Narrator& narrator_;
+  const Activity& activity_;
+  std::string last_task_ = "none";
+  std::set<std::string> presets_;  // The tasks that a playbook added.
+};
+
+}  // namespace
+
+std::vector<std::string> Narrator::deeds(const Activity& activity) const {
+  if (activity.command) return {"ran " + in_quotes(to_markup(*activity.command), 300)};
+  std::vector<std::string> sentences;
+  std::vector<std::string> phrases;
+  std::size_t bytes = 0;
+  const auto end_sentence = [&] {
+    if (!phrases.empty()) sentences.push_back(listed(std::exchange(phrases, {})));
+    bytes = 0;
+  };
+  DeedWriter writer(*this, activity);
+  for (const Event& event : activity.events) {
+    std::string phrase = writer.phrase(event);
+    if (phrase.empty()) continue;
+    if (phrase.starts_with("assigned it") && !phrases.empty() &&
+        phrases.back().starts_with("assigned ")) {
+      phrases.back().append(" and ").append(mention(event.subject));
+      continue;
+    }
+    if (phrases.size() == kDeedsPerSentenceMax || bytes + phrase.size() > kSentenceBytesMax) {
+      end_sentence();
+    }
+    bytes += phrase.size();
+    phrases.push_back(std::move(phrase));
+  }
+  end_sentence();
+  return sentences;
+}
+
+std::function<const Task*(std::string_view)> task_lookup(const TaskList& list) {
+  std::map<std::string_view, const Task*> by_id;
+  for (const Task& task : list.tasks) by_id.emplace(task.id, &task);
+  return [by_id = std::move(by_id)](std::string_view id) {
+    const auto found = by_id.find(id);
+    return found == by_id.end() ? nullptr : found->second;
+  };
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,21 @@
+// The exported postmortem, as Markdown or JSON. docs/incidents.md has an example of each.
+#pragma once
+
+#include <string>
+
+#include "slack/incident/view/moments.h"
+#include "slack/outbound/markup.h"
+
+namespace slack::incident {
+
+struct PostmortemSource {
+  TimelineSource timeline;
+  const Settings& settings;
+  crdt::WallTime now;
+  NameOf name_of;
+};
+
+[[nodiscard]] std::string postmortem_markdown(const PostmortemSource& source);
+[[nodiscard]] std::string postmortem_json(const PostmortemSource& source);
+
+}  // namespace slack::incident

@@ -1,0 +1,137 @@
+#include <nlohmann/json.hpp>
+
+#include "slack/incident/model/messages.h"
+#include "slack/incident/view/durations.h"
+#include "slack/incident/view/phrases.h"
+#include "slack/incident/view/postmortem.h"
+
+namespace slack::incident {
+namespace {
+
+class JsonExporter {
+ public:
+  using Json = nlohmann::json;
+
+  explicit JsonExporter(const PostmortemSource& source)
+      : source_(source), incident_(source.timeline.incident) {}
+
+  Json all() const {
+    const std::string channel = incident_.channel ? incident_.channel->channel : "";
+    return {{"version", 1},
+            {"exported_at", time(source_.now)},
+            {"channel",
+             {{"id", channel},
+              {"name", or_null(source_.name_of(channel))},
+              {"url", permalink(source_.timeline)}}},
+            {"incident", incident()},
+            {"tasks", tasks()},
+            {"messages", messages()},
+            {"events", events()}};
+  }
+
+ private:
+  static Json or_null(std::string_view text) { return text.empty() ? Json() : Json(text); }
+
+  static Json time(crdt::WallTime at) {
+    std::string text = utc_text(at) + 'Z';
+    text[text.find(' ')] = 'T';
+    return text;
+  }
+
+  static std::int64_t seconds(Duration duration) {
+    return std::chrono::floor<std::chrono::seconds>(duration).count();
+  }
+
+  Json text(std::string_view markup) const {
+    return or_null(to_named_text(markup, source_.name_of));
+  }
+
+  Json person(std::string_view id) const {
+    return id.empty() ? Json() : Json{{"id", id}, {"name", or_null(source_.name_of(id))}};
+  }
+
+  Json incident() const {
+    if (!incident_.declared) return {};
+    Json roles = Json::object();
+    for (const auto& [role, user] : incident_.roles) roles[std::string(role)] = person(user);
+    Json phases = Json::object();
+    for (const auto& [phase, spent] :
+         phase_durations(incident_, source_.timeline.history, source_.now)) {
+      phases[phase] = seconds(spent);
+    }
+    return {{"title", text(incident_.title.value())},
+            {"severity", or_null(incident_.severity.value())},
+            {"phase", incident_.phase_name()},
+            {"lead", person(incident_.lead.value())},
+            {"roles", roles},
+            {"declared_at", time(incident_.declared_at)},
+            {"declared_by", person(incident_.declared_by)},
+            {"resolved_at", incident_.resolved() ? time(incident_.phase.time()) : Json()},
+            {"duration_seconds", seconds(incident_duration(incident_, source_.now))},
+            {"phase_seconds", phases},
+            {"latest_update", text(incident_.update.value())}};
+  }
+
+  Json tasks() const {
+    const StatusSet& statuses = source_.settings.statuses;
+    const TaskList list = read_tasks(source_.timeline.document);
+    Json out = Json::array();
+    for (const Task& task : list.tasks) {
+      if (task.removed) continue;
+      Json assignees = Json::array();
+      for (const std::string& user : task.assignees()) assignees.push_back(person(user));
+      const auto finished = finished_at(task, statuses);
+      out.push_back({{"id", task.id},
+                     {"number", task.label()},
+                     {"text", text(task.markup())},
+                     {"status", task.status_name(statuses)},
+                     {"assignees", assignees},
+                     {"created_at", time(crdt::WallTime(task.core.created))},
+                     {"finished_at", finished ? time(*finished) : Json()},
+                     {"follow_up", incident_.resolved() && !finished}});
+    }
+    return out;
+  }
+
+  Json messages() const {
+    Json out = Json::array();
+    for (const TrackedMessage& message : read_messages(source_.timeline.document)) {
+      const MessageContent content = message.content.value_or(MessageContent{});
+      if (!message.pinned || content.deleted) continue;
+      out.push_back({{"time", time(time_of_ts(message.ts))},
+                     {"author", person(content.author)},
+                     {"text", text(content.text)},
+                     {"edited", content.edited != crdt::WallTime{}},
+                     {"url", permalink(source_.timeline, message.ts, content.thread_ts)}});
+    }
+    return out;
+  }
+
+  Json events() const {
+    Json out = Json::array();
+    for (const Activity& activity : without_removed_notes(source_.timeline.history)) {
+      for (const Event& event : activity.events) {
+        Json one = {{"type", name_of(event.type)},     {"time", time(activity.time)},
+                    {"actor", person(activity.actor)}, {"request", to_string(activity.request)},
+                    {"task", or_null(event.task)},     {"subject", or_null(event.subject)},
+                    {"old", text(event.before)},       {"new", text(event.after)}};
+        if (activity.undoes != crdt::RequestId{}) one["undoes"] = to_string(activity.undoes);
+        if (activity.command) one["command"] = text(to_markup(*activity.command));
+        out.push_back(std::move(one));
+      }
+    }
+    return out;
+  }
+
+  const PostmortemSource& source_;
+  const Incident& incident_;
+};
+
+}  // namespace
+
+std::string postmortem_json(const PostmortemSource& source) {
+  return JsonExporter(source).all().dump(2, ' ', false, nlohmann::json::error_handler_t::replace) +
+         '\n';
+}
+
+}  // namespace slack::incident

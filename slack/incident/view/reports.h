@@ -1,0 +1,21 @@
+// The replies to commands that only show something.
+#pragma once
+
+#include <cstddef>
+#include <string_view>
+
+#include "slack/incident/change/draft.h"
+#include "slack/incident/view/message_builder.h"
+
+namespace slack::incident {
+
+// A page holds all the tasks of a large incident. Long texts make it shorter.
+inline constexpr std::size_t kLinesPerPageMax = 25;
+
+// Each function reads through a draft, and refuses the draft instead of writing if it has to ask.
+void write_overview(MessageBuilder& out, Draft& draft, std::string_view command_name);
+void write_list(MessageBuilder& out, Draft& draft, const List& list, std::string_view command_name);
+void write_task(MessageBuilder& out, Draft& draft, const ShowTask& show);
+void write_timeline(MessageBuilder& out, Draft& draft, const ShowTimeline& show);
+
+}  // namespace slack::incident

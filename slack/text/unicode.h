@@ -1,0 +1,28 @@
+// Unicode normalization, for comparing typed words with keywords.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace slack {
+
+enum class CharClass {
+  kAscii,      // Printable ASCII, or a variant of it such as a full-width letter or a dash.
+  kSpace,      // White space and control characters.
+  kInvisible,  // Zero-width characters, direction marks and variation selectors.
+  kSymbol,     // Emoji and other pictographs.
+  kOther,
+};
+
+struct FoldedChar {
+  CharClass kind = CharClass::kOther;
+  char ascii = 0;  // The ASCII equivalent of a kAscii character, in its original case.
+};
+
+[[nodiscard]] FoldedChar fold_char(std::uint32_t code_point);
+
+// Returns the NFKC case folding of `text`, without invisible characters. Accepts any bytes.
+[[nodiscard]] std::string casefold(std::string_view text);
+
+}  // namespace slack

@@ -1,0 +1,24 @@
+// Incident settings, button values, modal input and event records.
+#include <nlohmann/json.hpp>
+
+#include "slack/incident/model/press.h"
+#include "slack/incident/view/forms.h"
+#include "slack/incident/view/narrate.h"
+#include "tests/fuzz/target.h"
+
+FUZZ_TARGET(incident) {
+  using namespace slack::incident;
+  const auto settings = parse_settings(bytes);
+  CHECK(settings || settings.error().message.starts_with('$'));
+  const auto playbook = parse_playbook("name", bytes);
+  CHECK(!playbook || playbook->tasks.size() <= kPlaybookTasksMax);
+  if (const auto press = decode_press(bytes)) CHECK(decode_press(encode(*press)) == press);
+  const FormState state = decode_form_state(bytes).value_or(FormState{});
+  const auto view =
+      draw_form(state, read_form_values(bytes), settings ? *settings : Settings::standard());
+  CHECK(view["blocks"].is_array());
+  if (const auto activity = decode_activity(bytes)) {
+    CHECK(decode_activity(activity_record("channel/T1/C1", *activity).value).value() == *activity);
+    CHECK(Narrator{Settings::standard()}.deeds(*activity).size() <= activity->events.size());
+  }
+}

@@ -1,0 +1,41 @@
+#!/bin/sh
+# Runs the incident tests of the program $1, and checks every message and view that they sent against
+# Slack's TypeScript types. Packages are installed once into $2. Exit code 77 means skipped.
+set -eu
+
+tests=$1
+folder=$2
+packages="@slack/types@3.2.0 typescript@5.6.3"
+
+mkdir -p "$folder"
+if ! grep -qsxF "$packages" "$folder/installed"; then
+  echo '{"private": true}' >"$folder/package.json"
+  if ! echo "$packages" |
+    xargs npm install --prefix "$folder" --no-audit --no-fund --ignore-scripts --loglevel=error; then
+    echo "skipped: npm cannot install Slack's types"
+    exit 77
+  fi
+  echo "$packages" >"$folder/installed"
+fi
+
+# The compiler fails unless it finds the error in the section without text.
+cat >"$folder/payloads.ts" <<'END'
+import type { HomeView, KnownBlock, MessageMetadata, ModalView } from '@slack/types';
+type Known<View> = Omit<View, 'blocks'> & { blocks: KnownBlock[] };
+declare function message(
+  body: { blocks?: KnownBlock[]; metadata?: MessageMetadata; [argument: string]: unknown }): void;
+declare function modal(view: Known<ModalView>): void;
+declare function home(view: Known<HomeView>): void;
+// @ts-expect-error
+message({ blocks: [{ type: 'section', text: { type: 'mrkdwn' } }] });
+END
+MUSTER_PAYLOADS=$folder/payloads.ts "$tests" --gtest_brief=1 --gtest_filter='Incident*'
+cat >"$folder/tsconfig.json" <<END
+{"files": ["payloads.ts"],
+ "compilerOptions": {"strict": true, "noEmit": true, "types": [], "lib": ["es2020"]}}
+END
+"$folder/node_modules/.bin/tsc" --project "$folder"
+for kind in message modal home; do
+  count=$(grep -c "^$kind({\"" "$folder/payloads.ts")
+  echo "$count of type $kind match Slack's types"
+done

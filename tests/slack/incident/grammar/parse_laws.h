@@ -1,0 +1,52 @@
+// What holds for the result of parse() on any input. The property tests and the fuzzer share it.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/incident/grammar/grammar.h"
+#include "slack/incident/grammar/reading.h"
+#include "slack/outbound/markup.h"
+#include "slack/text/utf8.h"
+
+namespace tests {
+
+// A channel that has the tasks 1 to 3.
+inline slack::incident::Vocabulary three_tasks() {
+  return {.has_task = [](const slack::incident::TaskRef& task) { return task.number <= 3; }};
+}
+
+inline std::string broken_ask_law(const slack::incident::Ask& ask) {
+  using namespace slack::incident;
+  if (ask.message.empty() || slack::utf8_length(ask.message) > 1000) return "message length";
+  if (slack::to_markup(ask.message) != ask.message) return "message is not markup";
+  if (ask.choices.size() > 5) return "too many choices";
+  for (const Choice& choice : ask.choices) {
+    if (choice.label.empty() || slack::utf8_length(choice.label) > 75) return "label length";
+    if (std::holds_alternative<Ask>(parse(choice.command, three_tasks()).front())) {
+      return "choice asks again: " + choice.command;
+    }
+  }
+  return {};
+}
+
+// Describes the first law that parsing `text` breaks. Empty if all hold.
+inline std::string broken_parse_law(std::string_view text) {
+  using namespace slack::incident;
+  const std::vector<Command> commands = parse(text, three_tasks());
+  if (commands.empty() || commands.size() > kCommandsMax) return "number of commands";
+  for (const Command& command : commands) {
+    if (commands.size() > 1 && !grammar::is_change(command)) return "batch with a query";
+    if (const Ask* ask = std::get_if<Ask>(&command)) return broken_ask_law(*ask);
+    const Add* add = std::get_if<Add>(&command);
+    if (add != nullptr && (add->text.empty() || slack::to_markup(add->text) != add->text)) {
+      return "text is not markup";
+    }
+    const std::string written = to_text(command);
+    if (parse(written, three_tasks()) != std::vector{command}) return "round trip: " + written;
+  }
+  return {};
+}
+
+}  // namespace tests
