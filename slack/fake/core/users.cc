@@ -152,7 +152,7 @@ json Users::profile_json(const SlackUser& user) const {
   json profile = avatar_json(user);
   if (!user.photo.empty()) profile["is_custom_image"] = true;
   profile["display_name"] = profile["display_name_normalized"] = user.name;
-  profile["real_name"] = "User " + user.id;
+  profile["real_name"] = user.real_name.empty() ? "User " + user.id : user.real_name;
   profile["status_text"] = "";
   profile["status_emoji"] = user.emoji;
   profile["status_expiration"] = unix_seconds(user.status_expires);

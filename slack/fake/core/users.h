@@ -24,7 +24,8 @@ struct SlackUser {
   std::string avatar_hash{};        // Set by Users. Every upload gets a new one.
   crdt::WallTime updated{};         // Set by Users.
   bool guest = false;
-  std::string handle{};  // The user name. Empty selects the id in lower case.
+  std::string handle{};     // The user name. Empty selects the id in lower case.
+  std::string real_name{};  // Empty selects "User " and the id.
 };
 
 class Users {

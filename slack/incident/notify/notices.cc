@@ -175,6 +175,9 @@ void collect_activities(Turn& turn, std::vector<Notice>& notices) {
   auto& activities = turn.handle.memory.activities;
   if (activities.empty()) return;
   const std::set<NoticeId> delivered = delivered_notices(turn.record);
+  // They wait for each other, so that a backlog becomes one message.
+  const bool ready = std::ranges::all_of(
+      activities, [&](const auto& entry) { return turn.reached(entry.second.ready_at); });
   std::vector<std::pair<CausalOrder, Notice>> ordered;
   for (auto entry = activities.begin(); entry != activities.end();) {
     PendingActivity& pending = entry->second;
@@ -192,7 +195,7 @@ void collect_activities(Turn& turn, std::vector<Notice>& notices) {
       continue;
     }
     const crdt::Bytes& key = (entry++)->first;
-    if (!turn.incident.channel || !stored || !turn.reached(pending.ready_at)) continue;
+    if (!turn.incident.channel || !stored || !ready) continue;
     for (const std::string& to : pending.audiences) {
       if (turn.record.covered.contains(id_for(to))) continue;
       const std::optional<bool> shown = to.empty() ? true : is_public(turn);
