@@ -15,6 +15,8 @@ ValueReader ValueReader::operator[](std::string_view name) const {
 
 void ValueReader::expect_keys(std::initializer_list<std::string_view> keys) const {
   if (!present()) return;
+  // `muster config set` stores what it cannot parse as a string.
+  if (path_ == "$" && value_.is_string()) return fail("expected an object; check the JSON syntax");
   if (!value_.is_object()) return fail("expected an object");
   for (const auto& item : value_.items()) {
     if (std::ranges::find(keys, item.key()) != keys.end()) continue;

@@ -27,9 +27,13 @@ std::vector<Moment> message_moments(const TimelineSource& source, std::size_t ch
     const MessageContent content = message.content.value_or(MessageContent{});
     const std::string url = escape(permalink(source, message.ts, content.thread_ts));
     const std::string author = content.author.empty() ? "An app" : mention(content.author);
-    std::string text = content.text.empty() ? "📌 <" + url + "|A message> was pinned"
-                                            : "📌 " + author + " <" + url +
-                                                  "|wrote>: " + in_quotes(content.text, chars_max);
+    std::string text = "📌 ";
+    if (content.text.empty()) {
+      text.append("<").append(url).append("|A message> was pinned");
+    } else {
+      text.append(author).append(" <").append(url).append("|wrote>: ");
+      text += in_quotes(content.text, chars_max);
+    }
     if (content.edited != crdt::WallTime{}) text += " (edited)";
     moments.push_back({time_of_ts(message.ts), std::move(text)});
   }
