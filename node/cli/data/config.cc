@@ -97,10 +97,12 @@ CLI::App* add_one(CLI::App& config, const char* name, const char* what,
 }  // namespace
 
 void add_config(CLI::App& app, Action& action) {
-  CLI::App* config = app.add_subcommand("config", "keys for your own scripts, on every peer");
+  CLI::App* config =
+      app.add_subcommand("config", "incident settings and your own keys, on every peer");
   config->require_subcommand(1);
   config->footer(
-      "Muster reads none of these keys itself: a peer's own settings are in its configuration.\n\n"
+      "Muster reads incident/settings and incident/playbooks/NAME. Other keys are yours.\n"
+      "A peer's own settings are in its configuration file.\n\n"
       "Example:\n  muster config set oncall/channel C012AB3CD --config "
       "/var/lib/muster/config.json");
   auto getting = std::make_shared<ConfigOptions>();

@@ -24,7 +24,8 @@ DemoPersonas::DemoPersonas(DemoCluster& cluster, DemoSlack& slack, DemoCluster::
                              .name = std::string(name),
                              .photo = ann ? photos_.at("ann.jpg") : "",
                              .admin = ann,
-                             .handle = std::string(name)});
+                             .handle = std::string(name),
+                             .real_name = std::string(name)});
     }
     workspace.directory().at(channel_id_of(kDemoAnnouncements)).name = kDemoAnnouncements;
   });

@@ -89,7 +89,7 @@ bool Draft::set(const FieldId& id, const std::string& value) {
   }
   const bool grows = id.kind == FieldKind::kText || (before.shown == nullptr && id.task.empty()) ||
                      (id.kind == FieldKind::kAssignee && value == kOn);
-  if (grows && !has_room(value)) return false;
+  if (!has_room(value, grows)) return false;
   Event event{event_type_of({id.kind, old_value, value, undoing()}, settings().statuses),
               id.task,
               owner == nullptr ? "" : owner->label(),
@@ -126,7 +126,7 @@ std::string Draft::remark_on_replaced(const FieldId& id, const Field& before,
 }
 
 bool Draft::add_task(const std::string& id, const std::string& markup, std::string_view playbook) {
-  if (!has_room(markup)) return false;
+  if (!has_room(markup, true)) return false;
   const std::uint32_t last =
       added_.empty() ? read_minted(document(), id).number_max : added_.back()->core.number;
   if (last >= kTaskNumberMax) {
@@ -149,10 +149,10 @@ bool Draft::add_task(const std::string& id, const std::string& markup, std::stri
 }
 
 // The other half of a document is left for finishing tasks and for the other side of a partition.
-bool Draft::has_room(std::string_view value) {
+bool Draft::has_room(std::string_view value, bool grows) {
   if (value.size() > kMarkupBytesMax) {
     refuse({"That text is too long. Please shorten it."});
-  } else if (document().octets() > crdt::Document::kOctetsMax / 2) {
+  } else if (grows && document().octets() > crdt::Document::kOctetsMax / 2) {
     refuse({"This channel has as many tasks as it can hold. Please continue in another one."});
   }
   return !refusal_;

@@ -119,7 +119,7 @@ class Draft {
 
  private:
   Task& keep(Task task);
-  [[nodiscard]] bool has_room(std::string_view value);
+  [[nodiscard]] bool has_room(std::string_view value, bool grows);
   void write(const FieldId& id, const std::string& value);
   void refresh(const FieldId& id, const crdt::Leaf& leaf);
   // Adds the remarks about the values that a write has replaced. Returns the displaced user.

@@ -6,6 +6,7 @@
 #include "slack/incident/model/incident.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
+#include "slack/text/ascii.h"
 
 namespace slack::incident {
 namespace {
@@ -61,9 +62,12 @@ void apply_playbook(Draft& draft, const Playbook& playbook) {
 
 // A playbook that a user has undone runs again only by name.
 void apply_playbooks_of(Draft& draft, std::string_view severity) {
+  const std::string label = to_lower(draft.settings().severity_label(severity));
   for (const Playbook& playbook : draft.situation().playbooks()) {
     const bool fresh = draft.field({FieldKind::kPlaybook, {}, playbook.name}).shown == nullptr;
-    if (fresh && playbook.severities.contains(severity)) apply_playbook(draft, playbook);
+    const bool named =
+        playbook.severities.contains(severity) || playbook.severities.contains(label);
+    if (fresh && named) apply_playbook(draft, playbook);
   }
 }
 
@@ -78,9 +82,12 @@ void set_person_field(Draft& draft, const FieldId& id, const std::string& user) 
   if (const auto known = require_user(draft, user)) change_field(draft, id, *known);
 }
 
-Offer offer_new_channel(Declare declare) {
+// The request does not say whether its own channel is private, so the user has to choose.
+std::vector<Offer> offer_new_channel(Declare declare) {
+  declare.place = Place::kNewPrivateChannel;
+  const Offer closed = offer_command("Declare in a new private channel", to_text(declare));
   declare.place = Place::kNewChannel;
-  return offer_command("Declare in a new channel", to_text(declare));
+  return {closed, offer_command("Declare in a new public channel", to_text(declare))};
 }
 
 void refuse_second_declaration(Draft& draft, const Declare& declare) {
@@ -89,7 +96,7 @@ void refuse_second_declaration(Draft& draft, const Declare& declare) {
   Question question{std::string("This channel already has ") +
                         (resolved ? "a resolved incident" : "an incident") +
                         (title.empty() ? "." : ": " + title),
-                    {offer_new_channel(declare)}};
+                    offer_new_channel(declare)};
   if (resolved) question.offers.push_back(offer_command("Reopen this one", "reopen"));
   if (!declare.title.empty() && declare.title != title) {
     question.offers.push_back({"Rename this one", {SetField{{FieldKind::kTitle}, declare.title}}});
@@ -100,7 +107,7 @@ void refuse_second_declaration(Draft& draft, const Declare& declare) {
 bool require_channel(Draft& draft, const Declare& declare) {
   if (!read_incident(draft.document(), draft.situation().id).direct) return true;
   draft.refuse(
-      {"An incident needs a channel, and this is a direct message.", {offer_new_channel(declare)}});
+      {"An incident needs a channel, and this is a direct message.", offer_new_channel(declare)});
   return false;
 }
 

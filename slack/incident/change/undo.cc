@@ -3,14 +3,16 @@
 #include <algorithm>
 #include <set>
 
+#include "crdt/document/path.h"
 #include "slack/incident/change/lifecycle.h"
 
 namespace slack::incident {
 namespace {
 
 bool is_reversible(const Event& event) {
-  return event.field() || event.type == EventType::kTaskAdded ||
-         event.type == EventType::kNoteAdded || event.type == EventType::kNoteRemoved;
+  return event.field() || event.type == EventType::kDeclaredElsewhere ||
+         event.type == EventType::kTaskAdded || event.type == EventType::kNoteAdded ||
+         event.type == EventType::kNoteRemoved;
 }
 
 void revert_field(Draft& draft, const FieldId& id, const Event& event) {
@@ -24,6 +26,37 @@ void revert_field(Draft& draft, const FieldId& id, const Event& event) {
                 shown == nullptr ? "" : shown->stamp.author});
 }
 
+// Returns another user who has written below `prefix` since `time`, or "".
+std::string later_author(const Draft& draft, const std::string& prefix, crdt::WallTime time) {
+  std::string author;
+  crdt::for_each_below(draft.document(), prefix, [&](const auto&, auto leaves, auto) {
+    for (const crdt::Leaf& leaf : leaves) {
+      if (time_of(leaf.rank) >= time && leaf.stamp.author != draft.actor()) {
+        author = leaf.stamp.author;
+      }
+    }
+  });
+  return author;
+}
+
+// Removing a task or withdrawing the incident would also hide what has been built on it.
+bool is_built_upon(Draft& draft, const Activity& activity, const Event& event) {
+  if (event.type == EventType::kDeclared) {
+    const bool used = draft.value({FieldKind::kPhase}) == kResolved ||
+                      !later_author(draft, "i", activity.time).empty();
+    if (used) draft.refuse({"The incident has been worked on since, so I did not withdraw it."});
+    return used;
+  }
+  if (event.type != EventType::kTaskAdded) return false;
+  const std::string author = later_author(draft, "t/" + event.task, activity.time);
+  if (author.empty() || draft.task(event.task) == nullptr) return false;
+  const SetField remove{{FieldKind::kRemoved, event.task}, std::string(kOn)};
+  draft.refuse({"<@" + author + "> has changed #" + draft.task(event.task)->label() +
+                    " since you added it, so I did not remove it.",
+                {{"Remove it anyway", {remove}}}});
+  return true;
+}
+
 void revert(Draft& draft, const Activity& activity) {
   if (activity.command) {
     return draft.refuse(
@@ -32,6 +65,7 @@ void revert(Draft& draft, const Activity& activity) {
   draft.mark_as_undo(activity.request);
   std::set<std::string> added;
   for (const Event& event : activity.events) {
+    if (is_built_upon(draft, activity, event)) return;
     if (event.type == EventType::kTaskAdded) added.insert(event.task);
   }
   for (auto event = activity.events.rbegin(); event != activity.events.rend(); ++event) {
@@ -40,6 +74,9 @@ void revert(Draft& draft, const Activity& activity) {
     if (noted || event->type == EventType::kNoteRemoved) {
       draft.record({noted ? EventType::kNoteRemoved : EventType::kNoteAdded, event->task,
                     event->label, event->subject, event->after, event->before});
+    } else if (event->type == EventType::kDeclaredElsewhere) {
+      draft.record(*event);  // The next undo goes further back.
+      draft.tell("Your latest change declared an incident in a new channel. Undo it there.");
     } else if (event->type == EventType::kTaskAdded) {
       draft.set({FieldKind::kRemoved, event->task}, std::string(kOn));
     } else if (const auto field = event->field(); field && !added.contains(event->task)) {

@@ -119,7 +119,12 @@ Outcome handle_press(Session& session, const ButtonPress& button) {
   const Press press = press_of(button).value();
   const bool in_view = button.surface == Surface::kHome || button.surface == Surface::kModal;
   session.from_home = in_view;
-  Outcome outcome = act_on_press(session, press);
+  // A button in a DM outlives its user's membership.
+  const bool outsider =
+      !press.channel.empty() && session.document().winner(left_path(button.command.user_id));
+  Outcome outcome = outsider
+                        ? reply_with("You are no longer in that channel, so I changed nothing.")
+                        : act_on_press(session, press);
   if (outcome.reply && !press.channel.empty()) bind_buttons(*outcome.reply, press.channel);
   if (!in_view) {
     // The board shows the result of its own buttons.

@@ -118,8 +118,19 @@ Outcome on_channel_change(Session& session, const ChannelEvent& event) {
   FeatureContext& context = session.context();
   const ChannelId& id = session.situation().id;
   bool stored = true;
-  if (event.type == "member_joined_channel") {
+  const std::string& user = session.sender().user_id;
+  const auto set_flag = [&](std::string_view path, bool on) {
+    return context.update(id.incident_key(), session.sender().signed_at, [&](crdt::Edit& edit) {
+      if (on == edit.document().at(path).empty()) on ? edit.write(path, "") : edit.remove(path);
+    });
+  };
+  if (event.type == "member_joined_channel" && user == event.bot_user_id) {
     record_invitation(context, id);
+    stored = set_flag(kArchivedPath, false);
+  } else if (event.type.starts_with("member_")) {
+    stored = set_flag(left_path(user), event.type == "member_left_channel");
+  } else if (event.type.ends_with("archive")) {
+    stored = set_flag(kArchivedPath, event.type.ends_with("_archive"));
   } else if (event.type == "channel_id_changed") {
     const std::string channel = string_at(event.body, "new_channel_id");
     stored =
@@ -161,13 +172,13 @@ std::optional<ChannelEvent> read_channel_event(const EventCallback& callback) {
   sender.signed_at = std::min(callback.event_time, callback.signed_at);
   sender.id = callback.id;
   if (event.type == "app_mention") sender.text = string_at(event.body, "text");
-  const bool anonymous = is_message || event.type == "channel_id_changed";
+  const bool anonymous =
+      is_message || event.type == "channel_id_changed" || event.type.ends_with("archive");
   if (anonymous) sender.user_id.clear();
   if (event.type == "app_home_opened") {
     if (string_at(event.body, "tab") != "home") return std::nullopt;
     sender.channel_id.clear();
-  } else if (!is_slack_id(sender.channel_id) ||
-             (event.type == "member_joined_channel" && sender.user_id != event.bot_user_id)) {
+  } else if (!is_slack_id(sender.channel_id)) {
     return std::nullopt;
   }
   if (!is_slack_id(sender.installation()) || (!anonymous && !is_slack_id(sender.user_id))) {

@@ -69,17 +69,14 @@ FormValues initial_values(Draft& draft, FormState& state) {
     values[input] = *value;
     state.shown[input] = {hash_of_input(*value), draft.version(id)};
   }
+  // Otherwise the user has to choose between a public and a private channel.
+  const Incident incident = read_incident(draft.document(), draft.situation().id);
+  const bool fits_here = !state.channel.empty() && !incident.declared && !incident.direct;
   switch (state.kind) {
     case FormKind::kAddTask:
       return {{"text", ""}, {"people", ""}, {"status", draft.settings().statuses.initial().name}};
     case FormKind::kDeclare:
-      return {{"title", ""},
-              {"severity", ""},
-              {"lead", ""},
-              {"place", state.channel.empty() || draft.value({FieldKind::kDeclared}) == kOn ||
-                                read_incident(draft.document(), draft.situation().id).direct
-                            ? "new"
-                            : "here"}};
+      return {{"title", ""}, {"severity", ""}, {"lead", ""}, {"place", fits_here ? "here" : ""}};
     case FormKind::kEditTask:
       values["people"] = state.people = people_of(*draft.task(state.task));
       values["note"];
@@ -233,7 +230,9 @@ Outcome submit_form(Session& session, FormState state, const FormValues& values)
     return form_error(values, "Please enter a " + required + '.');
   }
   Declare declare = declaration_of(values);
-  if (state.channel.empty() && declare.place == Place::kHere) declare.place = Place::kNewChannel;
+  if (state.channel.empty() && declare.place == Place::kHere) {
+    return form_error(values, "Please choose a channel.");
+  }
   if (state.kind == FormKind::kDeclare && declare.place != Place::kHere) {
     const auto refusal = store_new_incident(session, declare);
     return refusal ? form_error(values, refusal->message) : Outcome{};

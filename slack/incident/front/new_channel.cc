@@ -54,8 +54,24 @@ Outcome declare_in_new_channel(Session& session, const Declare& declare) {
     write_question(out, *std::move(refusal), session.sender().id);
     return {.reply = out.finish()};
   }
-  return reply_with("You declared the incident. I'm creating #" +
-                    new_channel_name(session, declare) + " and will invite you to it.");
+  const bool calls_slack = session.services().shared.calls_slack;
+  // Without this event, `undo` would revert the sender's previous change here.
+  const auto leave_marker = [](Draft& draft) {
+    if (!draft.document().empty()) draft.record({EventType::kDeclaredElsewhere});
+  };
+  Outcome outcome = session.change("declare", leave_marker);
+  outcome.timeline_entry.clear();  // It has the title, which may be private.
+  const std::string channel =
+      std::string(declare.place == Place::kNewChannel ? "the public" : "the private") +
+      " channel #" + new_channel_name(session, declare);
+  outcome.reply =
+      reply_with("You declared the incident. " +
+                 (calls_slack ? "I'm creating " + channel + " and will invite you."
+                              : "This peer has no bot token, so " + channel +
+                                    " appears only if another peer has one.") +
+                 " To withdraw it, type " + typed(session.sender().command, "undo") + " there.")
+          .reply;
+  return outcome;
 }
 
 }  // namespace slack::incident

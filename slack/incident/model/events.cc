@@ -20,7 +20,7 @@ struct EventInfo {
 };
 
 // Indexed by EventType.
-constexpr std::array<EventInfo, 32> kEventInfo{{
+constexpr std::array<EventInfo, 33> kEventInfo{{
     {"task.added"},
     {"task.edited", FieldKind::kText},
     {"task.status_changed", FieldKind::kStatus},
@@ -52,6 +52,7 @@ constexpr std::array<EventInfo, 32> kEventInfo{{
     {"message.unpinned", FieldKind::kPinned},
     {"message.edited"},
     {"message.deleted"},
+    {"incident.declared_elsewhere"},
     {"conflict.settled"},
 }};
 static_assert(kEventInfo.size() == static_cast<std::size_t>(EventType::kConflictSettled) + 1);

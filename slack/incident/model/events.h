@@ -48,6 +48,7 @@ enum class EventType {
   kMessageUnpinned,
   kMessageEdited,
   kMessageDeleted,
+  kDeclaredElsewhere,
   kConflictSettled,
 };
 

@@ -3,6 +3,8 @@
 // field.h lists the paths that users change. These say where the incident is:
 //
 //   c/address      "<installation>/<channel>", if that differs from the document's name
+//   c/archived     present while the channel is archived
+//   c/left/<user>  present if the user has left the channel
 //   c/direct       present if the channel is a group DM
 //   c/merged       the incident that has taken over this one's data (merge.h)
 //   c/from/<name>  an incident that was merged into this one
@@ -22,6 +24,7 @@
 namespace slack::incident {
 
 inline constexpr std::string_view kAddressPath = "c/address";
+inline constexpr std::string_view kArchivedPath = "c/archived";
 inline constexpr std::string_view kDirectPath = "c/direct";
 inline constexpr std::string_view kMergedPath = "c/merged";
 inline constexpr std::string_view kSourcesPath = "c/from";
@@ -44,6 +47,7 @@ struct ChannelRequest {
 struct Incident {
   std::optional<ChannelId> channel;  // Absent until the channel is created.
   bool direct = false;               // The channel is a DM or a group DM.
+  bool archived = false;
   std::optional<ChannelId> merged_into;
 
   bool declared = false;
@@ -59,11 +63,15 @@ struct Incident {
 
   [[nodiscard]] std::string_view phase_name() const;
   [[nodiscard]] bool resolved() const;
-  [[nodiscard]] bool open() const { return declared && !resolved(); }
+  [[nodiscard]] bool open() const { return declared && !resolved() && !archived; }
 };
 
 // `id` is the document's name.
 [[nodiscard]] Incident read_incident(const crdt::Document& document, const ChannelId& id);
+
+[[nodiscard]] inline std::string left_path(std::string_view user) {
+  return "c/left/" + std::string(user);
+}
 
 // Returns the incidents that were merged into this one.
 [[nodiscard]] std::vector<ChannelId> sources_of(const crdt::Document& document);

@@ -78,7 +78,7 @@ void write_deeds(MessageBuilder& out, Draft& draft) {
   }
   if (!added.empty()) out.line("Added " + listed(added));
   for (const std::string& deed : Narrator{draft.settings()}.deeds(rest)) {
-    out.line((draft.undoing() ? "Undone. You " : "You ") + deed + '.');
+    out.line((draft.undoing() ? "Reverted. You " : "You ") + deed + '.');
   }
   if (!added.empty()) return;
   std::string summary = draft.shown_tasks().empty() ? "Changed the incident" : "Changed";
@@ -147,11 +147,11 @@ void write_result(MessageBuilder& out, Draft& draft) {
   }
   write_shown_tasks(out, draft);
   const bool reversible = std::ranges::any_of(activity.events, [](const Event& event) {
-    return event.type != EventType::kConflictSettled;
+    return event.type < EventType::kDeclaredElsewhere;
   });
   if (reversible) {
     out.buttons(
-        {{draft.undoing() ? "Redo" : "Undo", {UndoRequest{activity.request, activity.time}}}});
+        {{draft.undoing() ? "Undo this" : "Undo", {UndoRequest{activity.request, activity.time}}}});
   }
   write_remarks(out, draft);
 }

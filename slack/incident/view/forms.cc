@@ -64,7 +64,8 @@ class InputList {
       element["options"].push_back(kit::option(shown, name));
       if (name == value(id)) element["initial_option"] = element["options"].back();
     }
-    add(id, label, std::move(element), false);
+    // Radio buttons have no way to choose nothing.
+    add(id, label, std::move(element), type == std::string_view("radio_buttons"));
   }
 
   void user(const std::string& id, std::string_view label) {

@@ -17,7 +17,7 @@ bool is_about_note(const Event& event) {
 // Messages appear by themselves, and the rest is of no interest after the fact.
 bool is_bookkeeping(const Event& event) {
   return event.type == EventType::kSnoozed || event.type == EventType::kTaskMoved ||
-         (event.type >= EventType::kMessagePinned && event.type <= EventType::kMessageDeleted);
+         (event.type >= EventType::kMessagePinned && event.type <= EventType::kDeclaredElsewhere);
 }
 
 std::vector<Moment> message_moments(const TimelineSource& source, std::size_t chars_max) {

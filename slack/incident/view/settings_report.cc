@@ -1,6 +1,7 @@
 #include "slack/incident/view/settings_report.h"
 
 #include "slack/incident/view/phrases.h"
+#include "slack/text/ascii.h"
 
 namespace slack::incident {
 namespace {
@@ -34,11 +35,16 @@ void write_playbooks(MessageBuilder& out, const std::vector<Playbook>& playbooks
   std::vector<Offer> offers;
   for (const Playbook& playbook : playbooks) {
     std::vector<std::string> labels;
-    for (const std::string& name : playbook.severities) {
-      labels.push_back(value_phrase({FieldKind::kSeverity}, name, settings));
+    for (const Severity& level : settings.severities) {
+      if (playbook.severities.contains(level.name) ||
+          playbook.severities.contains(to_lower(level.label))) {
+        labels.push_back(value_phrase({FieldKind::kSeverity}, level.name, settings));
+      }
     }
+    const bool unknown = labels.size() < playbook.severities.size();
     out.line("• " + playbook.name + ": " + count_of(playbook.tasks.size(), "task") +
-             (labels.empty() ? "" : ", added automatically for " + listed(labels)));
+             (labels.empty() ? "" : ", added automatically for " + listed(labels)) +
+             (unknown ? " ⚠️ It names a severity that does not exist." : ""));
     offers.push_back(offer_command("Run " + playbook.name, to_text(RunPlaybook{playbook.name})));
   }
   out.buttons(offers);

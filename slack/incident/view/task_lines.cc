@@ -103,6 +103,7 @@ std::string incident_facts(const Incident& incident) {
     out.append(" · ").append(capitalized(escaped(role, kRoleCharsMax)));
     out.append(": ").append(mention(user));
   }
+  if (incident.archived) out += " · Channel archived";
   return out + " · Declared " + local_time(incident.declared_at);
 }
 

@@ -127,6 +127,32 @@ TEST(IncidentPrivacy, KeepsAPrivateChannelOutOfAnnouncementsHomeAndDms) {
   EXPECT_THAT(team.home("U2"), HasSubstr("No open incidents"));
 }
 
+TEST(IncidentPrivacy, DisablesTheButtonsOfSomeoneWhoHasLeftTheChannel) {
+  Team team;
+  team.ir("add one <@U2>");
+  team.run();
+  const auto report = [&](const char* type) {
+    team.slack.events().push(team.now(), {{"type", type}, {"channel", "C1"}, {"user", "U2"}});
+    team.run(1s);
+    team.act(team.slack.client().press_in_dm(team.now(), "U2", "Done"));
+    return team.last_ephemeral("U2");
+  };
+  EXPECT_THAT(report("member_left_channel"), HasSubstr("no longer in that channel"));
+  EXPECT_THAT(report("member_joined_channel"), HasSubstr("You finished #1"));
+}
+
+TEST(IncidentChannels, ThatAreArchivedHaveNoOpenIncident) {
+  Team team;
+  team.configure("settings", R"({"announcements": "CNEWS"})");
+  team.ir("declare Down");
+  team.run();
+  team.slack.events().push(team.now(), {{"type", "channel_archive"}, {"channel", "C1"}});
+  EXPECT_THAT(team.home("U1"), HasSubstr("No open incidents"));
+  EXPECT_THAT(team.posts("summary", "CNEWS"), ElementsAre(HasSubstr("Channel archived")));
+  team.slack.events().push(team.now(), {{"type", "channel_unarchive"}, {"channel", "C1"}});
+  EXPECT_THAT(team.home("U1"), HasSubstr("Down"));
+}
+
 TEST(IncidentPrivacy, AnnouncesNothingIfSlackWillNotSayWhetherAChannelIsPrivate) {
   Team team;
   team.configure("settings", R"({"announcements": "CNEWS"})");

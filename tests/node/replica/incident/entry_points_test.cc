@@ -19,9 +19,9 @@ TEST(IncidentButtons, AnswerAQuestionOnceAndReplaceIt) {
 TEST(IncidentButtons, UndoAndRedo) {
   Team team;
   const std::string added = team.ir("oops");
-  EXPECT_THAT(team.press(added, "Undo"), HasSubstr("Undone"));
+  EXPECT_THAT(team.press(added, "Undo"), HasSubstr("You removed #1"));
   EXPECT_THAT(team.ir("list"), HasSubstr("No tasks yet"));
-  team.act(team.slack.client().press_in_channel(team.now(), "U1", "Redo"), 2);
+  team.act(team.slack.client().press_in_channel(team.now(), "U1", "Undo this"), 2);
   EXPECT_THAT(team.ir("list"), HasSubstr("oops"));
 }
 
@@ -106,8 +106,8 @@ TEST(IncidentModals, OverwriteNothingThatTheyDidNotShow) {
 TEST(IncidentModals, UpdateTheIncidentAndDeclareFromAnywhere) {
   Team team;
   team.act(team.slack.client().global_shortcut(team.now(), "U1", "incident.declare"));
-  EXPECT_THAT(team.submit("U1", {{"title", " "}}), HasSubstr("title"));
-  EXPECT_EQ(team.submit("U1", {{"title", "Down"}}), "");
+  EXPECT_THAT(team.submit("U1", {{"title", " "}, {"place", "new"}}), HasSubstr("title"));
+  EXPECT_EQ(team.submit("U1", {{"title", "Down"}, {"place", "new"}}), "");
   team.run(10s);
   team.act(team.slack.client().press_in_channel(team.now(), "U1", "Update the incident", "CNEW1"));
   EXPECT_EQ(team.submit("U1", {{"phase", "monitoring"}, {"update", "the fix is out"}}), "");

@@ -25,7 +25,7 @@ TEST(IncidentLifecycle, TellsTheChannelAndKeepsOneSummaryCurrent) {
 
 TEST(IncidentLifecycle, CreatesOneChannelEvenIfTheResponseIsLostAndTheCommandRetried) {
   Team team;
-  team.configure("playbooks/sev1", R"({"severities": [1], "tasks": ["page the vendor"]})");
+  team.configure("playbooks/sev1", R"({"severities": ["SEV1"], "tasks": ["page the vendor"]})");
   team.loses_response = "conversations.create";
   const std::string body =
       team.slack.client().command(team.now(), "U1", "/ir declare --private DB is down sev 1 <@U2>");
@@ -38,6 +38,17 @@ TEST(IncidentLifecycle, CreatesOneChannelEvenIfTheResponseIsLostAndTheCommandRet
   EXPECT_THAT(team.boards("CNEW2"), IsEmpty());
   EXPECT_THAT(team.boards(), IsEmpty());
   EXPECT_THAT(team.ir("done 1", "U2", 2, "CNEW1"), HasSubstr("You finished #1"));
+}
+
+TEST(IncidentLifecycle, KeepsANewPrivateIncidentApartFromTheChannelItWasDeclaredIn) {
+  Team team;
+  team.ir("declare Slow");
+  EXPECT_THAT(team.press(team.ir("declare Breach"), "Declare in a new private channel"),
+              HasSubstr("the private channel"));
+  EXPECT_THAT(team.ir("undo"), HasSubstr("Undo it there"));
+  EXPECT_THAT(team.ir("timeline") + team.exported("json"), Not(HasSubstr("Breach")));
+  EXPECT_THAT(team.ir("status"), HasSubstr("Slow"));
+  EXPECT_THAT(team.ir("undo", "U1", 0, "CNEW1"), HasSubstr("You withdrew the incident"));
 }
 
 TEST(IncidentLifecycle, SaysSoIfSlackWillNotCreateTheChannel) {

@@ -92,6 +92,16 @@ TEST(TaskCommands, RemovesRestoresAndReordersTasks) {
               ElementsAre("3 assigned three []", "2 assigned two []", "1 assigned one []"));
 }
 
+TEST(TaskCommands, RefusesAValueThatNoFieldCanHold) {
+  Channel a('a');
+  a.type("title: Down");
+  crdt::Edit edit(a.document, crdt::ReplicaId{99}, {{1, 2}, "U9"}, crdt::Rank{2'000'000'000'000});
+  const Situation situation{{"T1", "C1"}};
+  Draft draft(edit, situation);
+  EXPECT_FALSE(draft.set({FieldKind::kTitle}, std::string(crdt::kValueBytesMax + 1, 'x')));
+  EXPECT_THAT(draft.refusal().value().message, HasSubstr("too long"));
+}
+
 TEST(TaskCommands, RunsAllLinesOrNone) {
   Channel a('a');
   a.type("add one");

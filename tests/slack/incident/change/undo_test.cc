@@ -81,6 +81,17 @@ TEST(Undo, TouchesNeitherOthersChangesNorWhatTheyChangedSince) {
   EXPECT_THAT(a.board(), ElementsAre("1 green one []"));
 }
 
+TEST(Undo, HidesNothingThatOthersHaveBuiltOn) {
+  Channel a('a');
+  a.type("add one");
+  a.type("1 !red", "U2", 1'000'100);
+  EXPECT_THAT(a.type("undo", "U1", 1'000'200).reply, HasSubstr("Remove it anyway"));
+  EXPECT_THAT(a.board(), ElementsAre("1 red one []"));
+  a.type("declare Down", "U1", 1'000'300);
+  a.type("sev 1", "U2", 1'000'400);
+  EXPECT_THAT(a.type("undo", "U1", 1'000'500).reply, HasSubstr("did not withdraw"));
+}
+
 TEST(Undo, HasOneEffectWhenItIsRetried) {
   Channel a('a');
   a.type("add one");
