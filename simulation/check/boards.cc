@@ -14,6 +14,12 @@ namespace {
 
 using nlohmann::json;
 
+// The ids of the app's other messages start with their kind, as in "notice-3f2a".
+bool is_board(const slack::fake::ChannelMessage& message) {
+  const std::string id = post_id(message.metadata);
+  return !id.empty() && id.find('-') == std::string::npos;
+}
+
 // Everything but when it was drawn, and by whom where the cluster is not whole.
 json lasting(const std::string& blocks, bool whole) {
   json all = json::parse(blocks);
@@ -58,6 +64,14 @@ std::string judge(const std::vector<const slack::fake::ChannelMessage*>& boards,
 
 }  // namespace
 
+std::string post_id(std::string_view metadata) {
+  constexpr std::string_view kBefore = R"("id":")";
+  const std::size_t at = metadata.find(kBefore);
+  if (at == std::string_view::npos) return "";
+  metadata.remove_prefix(at + kBefore.size());
+  return std::string(metadata.substr(0, metadata.find('"')));
+}
+
 std::set<std::string, std::less<>> channels_after_loss(const Plan& plan) {
   std::set<std::string, std::less<>> channels;
   const bool silent = std::any_of(plan.faults.begin(), plan.faults.end(), falls_silent);
@@ -80,7 +94,7 @@ std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& stor
         if (wanted.channels && !wanted.channels->contains(channel)) return;
         std::vector<const slack::fake::ChannelMessage*> boards;
         for (const slack::fake::ChannelMessage& message : slack.messages(channel)) {
-          if (!message.metadata.empty()) boards.push_back(&message);
+          if (is_board(message)) boards.push_back(&message);
         }
         const std::string found = judge(boards, document, wanted);
         if (!found.empty()) wrong.append(channel).append(" ").append(found);
@@ -92,7 +106,7 @@ std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& stor
 std::string block_beside(const slack::fake::SlackWebApi& slack, std::string_view channel,
                          std::string_view value) {
   for (const slack::fake::ChannelMessage& message : slack.messages(channel)) {
-    if (message.metadata.empty() || message.blocks.empty()) continue;
+    if (!is_board(message) || message.blocks.empty()) continue;
     for (const json& block : json::parse(message.blocks)) {
       if (!block.contains("elements")) continue;
       for (const json& element : block["elements"]) {

@@ -20,6 +20,9 @@ struct BoardsWanted {
   std::optional<std::set<std::string, std::less<>>> channels;
 };
 
+// Returns the id in a message's metadata, or "" if it has none.
+[[nodiscard]] std::string post_id(std::string_view metadata);
+
 // Where some fall silent for ever: the channels in which people type afterwards.
 [[nodiscard]] std::set<std::string, std::less<>> channels_after_loss(const Plan& plan);
 

@@ -152,11 +152,17 @@ void Oracle::check_tie(Time at, std::size_t index, std::string_view body) {
        words_of(plan_.commands[index]) + " was answered " + std::string(body));
 }
 
-// Whoever types what Muster offers instead is not asked the same again.
+// A question about an ambiguous number has buttons, and none of them repeats the command.
 void Oracle::check_offers(Time at, std::size_t index, std::string_view body) {
   const Command& command = plan_.commands[index];
   const bool asks = body.find("tasks are numbered") != std::string_view::npos;
-  if (!asks || body.find("`/ir " + command.text + '`') == std::string_view::npos) return;
+  if (!asks) return;
+  const auto offers = slack::fake::SlackWorkspace::offered_commands(body);
+  const auto typed = slack::incident::parse(command.text);
+  const auto repeats = [&](const std::string& offer) {
+    return slack::incident::parse(offer) == typed;
+  };
+  if (!offers.empty() && std::ranges::none_of(offers, repeats)) return;
   fail(at, "what is offered leads on", words_of(command) + " was answered " + std::string(body));
 }
 

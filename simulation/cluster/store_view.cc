@@ -120,14 +120,20 @@ Outline outline_of(node::Store& store) {
   const auto records = [&](char kind, const auto& visit) {
     txn.scan(crdt::keyspace::record(crdt::Bytes(1, kind)), records_behind(kind),
              [&](crdt::BytesView row, crdt::BytesView sealed) {
-               if (crdt::open_value(sealed)) visit(crdt::keyspace::tail_of(row));
+               const auto value = crdt::open_value(sealed);
+               if (value) visit(crdt::keyspace::tail_of(row), *value);
                return true;
              });
   };
-  records(node::kTimelineKind, [&](crdt::BytesView key) {
-    if (const auto request = request_of(key)) outline.told.insert(*request);
+  records(node::kTimelineKind, [&](crdt::BytesView key, crdt::BytesView value) {
+    if (slack::incident::is_activity(value)) {
+      outline.activities.emplace(key);
+    } else if (const auto request = request_of(key)) {
+      outline.told.insert(*request);
+    }
   });
-  records(node::kRequestKind, [&](crdt::BytesView key) { outline.requests.emplace(key); });
+  records(node::kRequestKind,
+          [&](crdt::BytesView key, crdt::BytesView) { outline.requests.emplace(key); });
   txn.scan(crdt::keyspace::documents(), crdt::keyspace::documents_end(),
            [&](crdt::BytesView row, crdt::BytesView sealed) {
              const std::string_view key = crdt::keyspace::document_of(row);

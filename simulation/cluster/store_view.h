@@ -54,6 +54,7 @@ struct Outline {
   std::set<crdt::RequestId> told;  // Requests with a timeline record.
   std::set<crdt::Bytes> requests;  // Record keys.
   std::map<std::string, crdt::VersionVector, std::less<>> contexts;  // Of documents, by key.
+  std::set<crdt::Bytes> activities{};                                // Record keys.
 };
 // Of what can be read of it. REQUIRES no open transaction.
 [[nodiscard]] Outline outline_of(node::Store& store);

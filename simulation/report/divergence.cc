@@ -13,7 +13,8 @@ std::string node_label(std::size_t node) {
 
 // Of a handled request, or of what was told Slack. People see what the request did.
 bool is_mark(const std::string& field) {
-  return field.starts_with("board/") || field.find(" h/") != std::string::npos;
+  return field.starts_with("board/") || field.starts_with("notice/") ||
+         field.find(" h/") != std::string::npos;
 }
 
 bool sooner(const Divergence& a, const Divergence& b) {
@@ -21,7 +22,9 @@ bool sooner(const Divergence& a, const Divergence& b) {
 }
 
 // Written before a call to Slack and taken out when it is done, so that it is gone by right.
-bool is_intent(const std::string& field) { return field.find(" b/intent/") != std::string::npos; }
+bool is_intent(const std::string& field) {
+  return field.find(" b/intent/") != std::string::npos || field.starts_with("notice/");
+}
 
 std::string value_in(const Diagram::Fields& fields, const std::string& field) {
   const auto found = fields.find(field);

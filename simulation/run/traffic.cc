@@ -35,6 +35,10 @@ Traffic::Traffic(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Cover
       slack_(kSigningSecret) {}
 
 void Traffic::schedule() {
+  // The fake Slack delivers DMs only to users that it knows.
+  for (std::uint64_t i = 1; i <= plan_.options.people; ++i) {
+    cluster_.api().slack().users().add({.id = "U" + std::to_string(i)});
+  }
   for (std::size_t i = 0; i < plan_.commands.size(); ++i) {
     const Command& command = plan_.commands[i];
     ++open_;
@@ -169,7 +173,8 @@ void Traffic::on_answer(std::size_t index, std::optional<std::size_t> attempt, N
   }
   if (trial.promise.first && trial.calm && prompt_) watch_spread(index, node, trial.asked);
   const bool same_run = cluster_.incarnation(node) == trial.promise.incarnation;
-  if (!trial.contested.empty() && same_run && reply.body.find(" already.") != std::string::npos &&
+  if (!trial.contested.empty() && same_run &&
+      reply.body.find(" is already ") != std::string::npos &&
       contested(index, node, trial.asked) == trial.contested) {
     oracle_.unsettled(scheduler_.now(), index, node);
   }

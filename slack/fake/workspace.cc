@@ -6,6 +6,7 @@
 
 #include "slack/inbound/request.h"
 #include "slack/text/form.h"
+#include "slack/text/json_reader.h"
 
 namespace slack::fake {
 namespace {
@@ -13,7 +14,7 @@ namespace {
 constexpr std::string_view kApp = "A1";
 constexpr std::string_view kTeam = "T1";
 constexpr std::string_view kAdded = "\"text\":\"Added *#";
-constexpr std::string_view kChanged = "\"text\":\"Changed #";
+constexpr std::string_view kChanged = "\"text\":\"Changed ";
 constexpr std::string_view kTryAgain = "so nothing was changed. Please t";
 
 }  // namespace
@@ -93,6 +94,18 @@ std::optional<std::string> SlackWorkspace::added_label(std::string_view body) {
   if (at == std::string_view::npos) return std::nullopt;
   const std::string_view rest = body.substr(at + kAdded.size());
   return std::string(rest.substr(0, rest.find('*')));
+}
+
+std::vector<std::string> SlackWorkspace::offered_commands(std::string_view body) {
+  std::vector<std::string> commands;
+  const nlohmann::json reply = parse_json(body).value_or(nullptr);
+  for (const nlohmann::json& block : child(reply, "blocks")) {
+    for (const nlohmann::json& element : child(block, "elements")) {
+      const nlohmann::json value = parse_json(string_at(element, "value")).value_or(nullptr);
+      if (member(value, "run") != nullptr) commands.push_back(string_at(value, "run"));
+    }
+  }
+  return commands;
 }
 
 }  // namespace slack::fake

@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "crdt/base/instant.h"
 #include "crdt/base/request_id.h"
@@ -66,6 +67,8 @@ class SlackWorkspace {
 
   // "#7b" of "Added *#7b*".
   [[nodiscard]] static std::optional<std::string> added_label(std::string_view body);
+  // The commands that a reply's buttons run.
+  [[nodiscard]] static std::vector<std::string> offered_commands(std::string_view body);
 
  private:
   [[nodiscard]] static std::string typed_body(const Typed& typed);

@@ -267,9 +267,13 @@ TEST_F(OracleTest, SeesAPeerThatDeniesATaskItHasShown) {
 }
 
 TEST_F(OracleTest, SeesAnOfferOfWhatWasTyped) {
-  acknowledge(1, "2 tasks are numbered 1: `/ir 1a !red` `/ir 1b !red`");
+  const auto question = [](const std::string& offer) {
+    return R"(2 tasks are numbered 1.","blocks":[{"elements":[{"value":"{\"run\":\")" + offer +
+           R"(\"}"}]}],"response_type":"ephemeral)";
+  };
+  acknowledge(1, question("1a !red"));
   EXPECT_EQ(property(), "");
-  acknowledge(1, "2 tasks are numbered 1: `/ir 1 !red` `/ir 1 !red`");
+  acknowledge(1, question("#1 !red"));
   EXPECT_EQ(property(), "what is offered leads on");
 }
 
