@@ -209,21 +209,19 @@ struct KnownReference {
   bool used = false;
 };
 
-// Prefers the longest match. References that read the same are restored in their order.
+// Prefers the longest match. Each reference is restored at most once, and references that read
+// the same are restored in their order.
 Replacement known_at_front(std::string_view plain, std::vector<KnownReference>& known) {
   KnownReference* best = nullptr;
   for (KnownReference& reference : known) {
     const std::size_t size = reference.readable.size();
-    if (!plain.starts_with(reference.readable)) continue;
+    if (reference.used || !plain.starts_with(reference.readable)) continue;
     // "@ann" is not the start of "@anna" or "@ann.lee".
     std::string_view after = plain.substr(size);
     if (!after.empty() && std::string_view(".-/?").find(after[0]) != after.npos)
       after.remove_prefix(1);
     if (!after.empty() && is_word_byte(after[0]) && is_word_byte(plain[size - 1])) continue;
-    if (best == nullptr || size > best->readable.size() ||
-        (size == best->readable.size() && best->used)) {
-      best = &reference;
-    }
+    if (best == nullptr || size > best->readable.size()) best = &reference;
   }
   if (best == nullptr) return {};
   best->used = true;

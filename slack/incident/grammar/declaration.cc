@@ -20,6 +20,27 @@ std::string_view glued_level(const Token& token) {
   return std::all_of(key.begin(), key.end(), is_digit) ? key : std::string_view{};
 }
 
+// The digit of a priority such as "P1", which is another way to write a severity. "p99" has none.
+std::string_view priority_level(const Token& token) {
+  const std::string_view key = token.key;
+  const bool fits =
+      token.kind == Kind::kWord && key.size() == 2 && key[0] == 'p' && is_digit(key[1]);
+  return fits ? key.substr(1) : std::string_view{};
+}
+
+bool announces_severity(const Token& token) {
+  return is(token, kSeverityWords) || !glued_level(token).empty();
+}
+
+// The severity that a word such as "2", "sev2" or "P2" names. Configured words take precedence.
+const Severity* severity_of(const Token& token, const Vocabulary& vocabulary) {
+  for (const std::string_view key :
+       {std::string_view(token.key), glued_level(token), priority_level(token)}) {
+    if (const Severity* severity = severity_called(key, vocabulary)) return severity;
+  }
+  return nullptr;
+}
+
 // Offers `command` with each severity.
 template <class WithSeverity>
 Reading ask_for_severity(const Vocabulary& vocabulary, std::string message, WithSeverity command) {
@@ -79,13 +100,15 @@ class DeclarationScanner {
     }
     const std::string_view level = glued_level(token);
     if (!level.empty()) return take_severity(token, level) && take(1, front);
-    return is_code_word(token) && take_severity(token, token.key) && take(1, front);
+    // In "P2 instances are down sev 1", the priority is part of the title.
+    const std::string_view priority = priority_level(token);
+    if (!priority.empty() && std::any_of(rest_.begin(), rest_.end(), announces_severity))
+      return false;
+    return is_code_word(token) && take_severity(token, priority) && take(1, front);
   }
 
   bool take_severity(const Token& token, std::string_view key) {
-    const Severity* severity = severity_called(key, vocabulary_);
-    if (severity == nullptr) severity = severity_called(token.key, vocabulary_);
-    if (severity != nullptr) {
+    if (const Severity* severity = severity_of(token, vocabulary_)) {
       declare_.severity = severity->name;
     } else if (!key.empty() && std::all_of(key.begin(), key.end(), is_digit)) {
       unknown_severity_ = true;
@@ -128,7 +151,7 @@ class DeclarationScanner {
     const std::size_t article = is(rest_.front(), "a an") ? 1 : 0;
     if (article == rest_.size()) return declare_.severity && take(1, /*front=*/true);
     const Token& word = rest_[article];
-    if (article == 1 && (is(word, kSeverityWords) || !glued_level(word).empty()))
+    if (article == 1 && (announces_severity(word) || !priority_level(word).empty()))
       return take(1, /*front=*/true);
     return is(word, "incident") && take(article + 1, /*front=*/true);
   }
@@ -156,6 +179,13 @@ bool is_code_word(const Token& token) {
   return token.kind == Kind::kWord && is_letter(token.key.front()) && is_digit(token.key.back());
 }
 
+const Severity* severity_phrase(Tokens tokens, const Vocabulary& vocabulary) {
+  const bool announced = tokens.size() > 1 && is(tokens.front(), kSeverityWords);
+  if (announced) tokens = tokens.subspan(1);
+  if (tokens.empty() || !(announced || is_code_word(tokens.front()))) return nullptr;
+  return means_incident(tokens.subspan(1)) ? severity_of(tokens.front(), vocabulary) : nullptr;
+}
+
 Match read_declaration(const Call& call) {
   return DeclarationScanner(call.arguments, call.input.vocabulary).scan();
 }
@@ -168,7 +198,7 @@ Match read_severity(const Call& call) {
   const Token& level = rest.front();
   const Severity* severity = severity_called(casefold(text_of(rest)), vocabulary);
   if (severity != nullptr) return Reading{SetIncident{.severity = severity->name}};
-  severity = severity_called(level.key, vocabulary);
+  severity = severity_of(level, vocabulary);
   if (severity == nullptr) severity = severity_called("sev" + level.key, vocabulary);
   const Tokens after = skip(rest.subspan(1));
   const bool alone = skip(after, "now").empty();

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "slack/incident/grammar/readers.h"
+#include "slack/incident/grammar/verbs.h"
 #include "slack/incident/grammar/words.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/ascii.h"
@@ -42,6 +43,41 @@ std::string folded_name(Tokens tokens) {
     return tokens.front().key;
   }
   return std::string(trim(casefold(plain_text(text_of(tokens)))));
+}
+
+bool is_lead_word(const Token& token) {
+  if (token.kind != Kind::kWord) return false;
+  const auto found = verbs_called(token.key);
+  return !found.empty() && found.front()->shape == Shape::kLead;
+}
+
+// The parts of "@ann is the comms lead".
+struct Appointment {
+  std::optional<std::string> holder;
+  const Token* role = nullptr;
+  bool lead = false;  // Whether a name of the verb `lead` occurs.
+};
+
+// Returns nothing if any token is not part of an appointment.
+std::optional<Appointment> scan_appointment(Tokens tokens) {
+  constexpr std::string_view kLinkingWords =
+      "is am be as to the our now i i'm i'll will incident set make take assign change";
+  // After "@ann is", any word before "lead" can name a role.
+  const bool states = tokens.size() > 1 && tokens[0].kind == Kind::kUser && is(tokens[1], "is");
+  Appointment found;
+  for (const Token& token : tokens) {
+    if (const std::optional<std::string> holder = holder_of(token); holder && !found.holder) {
+      found.holder = holder;
+    } else if (is_lead_word(token) && !found.lead) {
+      found.lead = true;
+    } else if (!is_padding(token) && !is(token, kLinkingWords)) {
+      const bool qualifies = states && token.kind == Kind::kWord && !is(token, kNegations) &&
+                             &token != &tokens.back() && is_lead_word((&token)[1]);
+      if (found.role != nullptr || !(qualifies || is(token, kRoleNames))) return std::nullopt;
+      found.role = &token;
+    }
+  }
+  return found;
 }
 
 // Parses "30m" or "1h30m".
@@ -92,29 +128,25 @@ Match read_title(const Call& call) {
       "Is that the incident's title, or a task? `title: TEXT` sets the title directly.");
 }
 
-Match read_lead(Tokens tokens) {
+Match read_lead(const Input& input, Tokens tokens) {
   const bool asks_who = is(tokens.front(), "who who's");
   if (asks_who) tokens = tokens.subspan(1);
-  std::optional<std::string> lead;
-  bool named = false;
-  for (const Token& token : tokens) {
-    if (const std::optional<std::string> holder = holder_of(token); holder && !lead) {
-      lead = holder;
-    } else if (is(token, "lead commander") && !named) {
-      named = true;
-    } else if (!is_padding(token) &&
-               !is(token,
-                   "is am as to the now i i'm i'll will incident set make take assign change")) {
-      return std::nullopt;
-    }
+  const std::optional<Appointment> found = scan_appointment(tokens);
+  if (!found || (!found->lead && found->role == nullptr)) return std::nullopt;
+  if (found->role != nullptr && !found->holder && !asks_who && !is(tokens.front(), "i i'm i'll")) {
+    return std::nullopt;
   }
-  if (!named) return std::nullopt;
-  if (asks_who || (!lead && is_question(tokens))) return Reading{Show{}};
+  if (asks_who || (!found->holder && is_question(tokens))) return Reading{Show{}};
   const bool removes =
       std::adjacent_find(tokens.begin(), tokens.end(), [](const Token& a, const Token& b) {
         return a.kind == Kind::kDash && b.kind == Kind::kUser && !b.starts_word;
       }) != tokens.end();
-  return Reading{SetIncident{.lead = removes ? "" : lead.value_or(std::string(kMe))}};
+  const std::string holder = removes ? "" : found->holder.value_or(std::string(kMe));
+  const SetIncident lead{.lead = holder};
+  if (found->role == nullptr) return Reading{lead};
+  const SetRole role{folded_name({found->role, 1}), holder};
+  if (!is(*found->role, kRoleNames)) return ask_or_add(input, {role, lead});
+  return found->lead && !is_question(tokens) ? Reading{role} : ask_or_add(input, {role});
 }
 
 Match read_role(const Call& call) {

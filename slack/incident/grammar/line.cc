@@ -140,17 +140,24 @@ Match read_introduced_call(const Input& input, Tokens tokens) {
 
 // Words about the incident that lack their verb: "P1", "monitoring", "close the incident".
 Match read_incident_words(const Input& input, Tokens tokens) {
-  const Token& first = tokens.front();
-  if (is_code_word(first) && means_incident(tokens.subspan(1))) {
-    const Severity* severity = severity_called(first.key, input.vocabulary);
-    if (severity != nullptr) return Reading{SetIncident{.severity = severity->name}};
+  // "this is a sev 2"
+  const Tokens stated = skip(tokens, "the this it it's incident is now a an");
+  if (const Severity* severity = severity_phrase(stated, input.vocabulary)) {
+    const SetIncident set{.severity = severity->name};
+    const bool asks = is(tokens.front(), "is") || is_question(tokens);
+    return asks ? ask_or_add(input, {set}) : Reading{set};
   }
   // "downgrade to sev 3"
-  const Tokens level = skip(tokens.subspan(1), "it this to a");
-  if (level.size() <= 2 && level.size() + 1 < tokens.size() && !level.empty() &&
-      level[0].key.starts_with("sev")) {
-    const Severity* severity = severity_called(level.back().key, input.vocabulary);
+  const Tokens level = skip(tokens.subspan(1), "it this to a an is should be");
+  if (level.size() + 1 < tokens.size()) {
+    const Severity* severity = severity_phrase(level, input.vocabulary);
     if (severity != nullptr) return ask_or_add(input, {SetIncident{.severity = severity->name}});
+  }
+  // "all clear"
+  const Tokens state = skip(tokens, "all everything we we're it it's is are");
+  if (!state.empty() && is(tokens.front(), "all everything we we're it it's") &&
+      is(state.front(), kRecoveryWords) && means_incident(state.subspan(1))) {
+    return ask_or_add(input, {SetIncident{.phase = std::string(kResolved)}});
   }
   const Tokens rest = skip(tokens, "the this incident is now");
   if (rest.empty() || !means_incident(rest.subspan(1))) return std::nullopt;
@@ -171,7 +178,7 @@ Match read_command(const Input& input, Tokens tokens) {
   if (Match match = numbered ? read_task_phrase(input, tokens, phrase) : std::nullopt) return match;
   Match match = read_introduced_call(input, tokens);
   if (!match) match = read_call(input, tokens, /*marked=*/false);
-  if (!match) match = read_lead(tokens);
+  if (!match) match = read_lead(input, tokens);
   if (!match) match = read_incident_words(input, tokens);
   if (match && is_change(match->command) && is_question(tokens) && tokens.size() <= 2 &&
       !std::holds_alternative<Note>(match->command)) {

@@ -75,6 +75,14 @@ class PhraseScanner {
     if (const Status* status = status_called(token, statuses_)) return accept_status(*status);
     if (is(token, "mine myself")) return accept_user(std::string(kMe));
     if (is(token, kNobodyWords)) return phrase_.nobody = true;
+    if (is_particle(token)) return true;
+    if (is(token, "instead rather not")) return accept_replacement(token);
+    if (is(token, "am")) return follows("i");
+    // "I'm on 2"
+    if (is(token, "on") && follows("i'm am") && phrase_.verb == nullptr && phrase_.tasks.empty())
+      return accept_user(std::string(kMe));
+    // "3 of 5" is a count.
+    if (is(token, "of") && at_ > 0 && is_numeric(tokens_[at_ - 1])) return false;
     if (is(token, "off")) return phrase_.off = true;
     if (is(token, "from to")) {
       from_ = token.key == "from";
@@ -85,6 +93,32 @@ class PhraseScanner {
     if (is(token, "add")) return next != nullptr && next->kind == Kind::kUser;
     return is(token, kFillers) || is(token, kTaskNouns) || is(token, kCourtesies) ||
            (phrase_.tasks.empty() && is(token, kRequests));
+  }
+
+  bool follows(std::string_view words) const { return at_ > 0 && is(tokens_[at_ - 1], words); }
+
+  // "close out 3", "finish 3 up" and "hand 3 off to @ann", but not "fixed 3 out of 5".
+  bool is_particle(const Token& token) const {
+    const Verb* verb = phrase_.verb;
+    if (verb == nullptr || !is(token, kParticles)) return false;
+    const Tokens after = skip(tokens_.subspan(at_ + 1));
+    const bool after_verb = &token == phrase_.verb_token + 1;
+    if (verb->shape == Shape::kReassign)
+      return after_verb || (!after.empty() && is(after[0], "to"));
+    return verb->shape == Shape::kAction && verb->action == Action::kDone &&
+           (after_verb || after.empty());
+  }
+
+  // Accepts what follows a new assignee: "instead of @bob", "rather than @bob", "not @bob", or a
+  // final "instead".
+  bool accept_replacement(const Token& token) {
+    if (phrase_.marks.assign.empty()) return false;
+    const Tokens after = skip(tokens_.subspan(at_ + 1), "of than");
+    if (after.empty()) return phrase_.instead = token.key == "instead";
+    if (after.front().kind != Kind::kUser) return false;
+    at_ = static_cast<std::size_t>(after.data() - tokens_.data()) - 1;
+    from_ = true;
+    return true;
   }
 
   bool accept_verb(const Verb& verb, const Token& token) {
@@ -134,7 +168,7 @@ class PhraseScanner {
   Phrase phrase_;
   std::size_t at_ = 0;
   bool tasks_ended_ = false;  // The task numbers are one group, so "1 @ann 2 @bob" is two phrases.
-  bool from_ = false;         // Users after "from" are unassigned.
+  bool from_ = false;         // Users after "from" or "instead of" are unassigned.
 };
 
 }  // namespace

@@ -185,7 +185,8 @@ Match read_note(const Call& call) {
     return ask("What should the note say? Put its text after the task number.",
                {ShowTimeline{task}});
   const Note specific{task, std::string(text_of(rest))};
-  if (certain || !ends_in_s(rest.front())) return Reading{specific};
+  const bool quantity = ends_in_s(rest.front()) || is(rest.front(), kQuantityWords);
+  if (certain || !quantity) return Reading{specific};
   return ask("Is " + in_quotes(number.raw) + " a task number, or part of the note?",
              {general, specific});
 }

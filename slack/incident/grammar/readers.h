@@ -35,14 +35,16 @@ struct Call {
 [[nodiscard]] Match read_severity(const Call& call);
 // The severity that has `key` as its name or label, or nullptr.
 [[nodiscard]] const Severity* severity_called(std::string_view key, const Vocabulary& vocabulary);
+// The severity of tokens such as "sev 2", "SEV2 now" or "P2", or nullptr if they say anything more.
+[[nodiscard]] const Severity* severity_phrase(Tokens tokens, const Vocabulary& vocabulary);
 // Whether the token mixes letters and digits, as a label such as "P1" does.
 [[nodiscard]] bool is_code_word(const Token& token);
 
 // --- incident_readers.cc ---
 
 [[nodiscard]] Match read_title(const Call& call);
-// Reads "lead @ann", "@ann is the lead" or "make me lead".
-[[nodiscard]] Match read_lead(Tokens tokens);
+// Reads "lead @ann", "@ann is the lead", "make me lead" or "@ann is comms lead".
+[[nodiscard]] Match read_lead(const Input& input, Tokens tokens);
 [[nodiscard]] Match read_role(const Call& call);
 [[nodiscard]] Match read_phase(const Call& call);
 [[nodiscard]] Match read_status_update(const Call& call);

@@ -37,8 +37,8 @@ Update to_update(const Phrase& phrase) {
     update.assign.emplace_back(kMe);
   }
   // "reassign 3 from @bob to @ann" leaves other assignees alone.
-  update.reassign =
-      phrase.nobody || (shape_of(phrase) == Shape::kReassign && update.unassign.empty());
+  const bool replaces = phrase.instead || shape_of(phrase) == Shape::kReassign;
+  update.reassign = phrase.nobody || (replaces && update.unassign.empty());
   return update;
 }
 
@@ -138,6 +138,15 @@ Commands read_phrases(const Input& input, Tokens tokens) {
   return commands;
 }
 
+// Whether the prose starts like "is no longer needed" or "is a duplicate".
+bool says_unneeded(Tokens prose) {
+  prose = skip(skip(prose, kFillers), kArticles);
+  if (prose.empty()) return false;
+  if (!is(prose.front(), kNegations)) return is(prose.front(), kObsoleteWords);
+  prose = skip(prose.subspan(1), "longer really");
+  return !prose.empty() && is(prose.front(), kNeedWords);
+}
+
 // "3 !done rolled back" or "12 hosts are down", where the tasks exist.
 Reading ask_about_prose(const Input& input, const Phrase& phrase, Tokens tokens) {
   const StatusSet& statuses = input.vocabulary.statuses;
@@ -161,6 +170,8 @@ Reading ask_about_prose(const Input& input, const Phrase& phrase, Tokens tokens)
   if (is_change(change)) {
     options.push_back({change});
     options.push_back({change, Note{task, text}});
+  } else if (!edits && says_unneeded(prose)) {
+    options.push_back({TaskAction{Action::kCancel, phrase.tasks}});
   }
   if (edits) options.push_back({rewrite});
   options.push_back({add});

@@ -17,9 +17,10 @@ struct Phrase {
   std::vector<TaskRef> tasks;  // At most kRefsMax + 1.
   Marks marks;
   const Token* unknown_status = nullptr;
-  bool nobody = false;  // "to nobody"
-  bool off = false;     // "take @bob off 3"
-  Tokens rest;          // From the first token that does not belong to the phrase.
+  bool nobody = false;   // "to nobody"
+  bool off = false;      // "take @bob off 3"
+  bool instead = false;  // "3 @ann instead"
+  Tokens rest;           // From the first token that does not belong to the phrase.
 };
 
 // Reads the longest phrase at the front of `tokens`.

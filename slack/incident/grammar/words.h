@@ -31,6 +31,21 @@ inline constexpr std::string_view kContactVerbs =
 // Show that a text is a statement and not an instruction.
 inline constexpr std::string_view kStatementWords =
     "is are was were has have had we we're we've it's still said";
+// Continue a number that is a quantity: "3 of 5 shards", "2 more", "3 min".
+inline constexpr std::string_view kQuantityWords =
+    "of out or and to more fewer other percent % x ms sec min hr hrs hour day kb mb gb tb";
+// Complete a verb without changing its meaning: "close out 3".
+inline constexpr std::string_view kParticles = "out up off";
+inline constexpr std::string_view kNegations = "not no isn't aren't";
+// After a negation, these say that a task can be canceled.
+inline constexpr std::string_view kNeedWords = "need needed necessary required relevant";
+// Say the same without a negation.
+inline constexpr std::string_view kObsoleteWords = "obsolete unnecessary unneeded duplicate dupe";
+// Say that an incident is over: "all clear".
+inline constexpr std::string_view kRecoveryWords = "clear good fixed recovered resolved";
+// The roles that are recognized without the verb `role`.
+inline constexpr std::string_view kRoleNames =
+    "comms communications ops operations scribe liaison deputy";
 inline constexpr std::string_view kNobodyWords = "none nobody noone no-one unassigned";
 
 [[nodiscard]] bool has_word(std::string_view words, std::string_view word);

@@ -59,6 +59,11 @@ TEST(Markup, RestoresReferencesThatWereNotEdited) {
             "<https://a.example/b>");
 }
 
+TEST(Markup, RestoresAReferenceAtMostAsOftenAsItOccurred) {
+  EXPECT_EQ(markup_from_plain("1 1 1", "<tel:1aaa|1>"), "<tel:1aaa|1> 1 1");
+  EXPECT_EQ(markup_from_plain("@ann @ann @ann", "<@U1|ann> <@U1|ann>"), "<@U1|ann> <@U1|ann> @ann");
+}
+
 TEST(Markup, ShortensWithoutBreakingReferences) {
   const std::string link = "<https://a.example/long/path|graph>";
   EXPECT_EQ(shown_length("a &amp; " + link), 9U);

@@ -77,7 +77,7 @@ TEST(Grammar, ReadsTheSampleInputs) {
     for (const Command& command : parsed(text)) runs.push_back(input_or_ask(command));
     EXPECT_EQ(runs, row.at("runs").get<Inputs>()) << text;
   }
-  EXPECT_GE(count, 99);
+  EXPECT_GE(count, 195);
 }
 
 TEST(Grammar, AddsWithAVerbOrWithout) {
@@ -343,6 +343,49 @@ TEST(Grammar, NeverChangesTheIncidentOnAGuess) {
                  {"role assumption failing @ann", "role assumption failing: @ann"},
                  {"snooze 30", "snooze 30m"},
                  {"note 3 hosts are down", "note: 3 hosts are down"}});
+}
+
+TEST(Grammar, ReadsConversationalTaskCommands) {
+  expect_command({"close out 3", "close 3 out", "finish up 3"}, TaskAction{Action::kDone, {{3}}});
+  expect_command({"i am on 2", "I’m on #2"}, Update{.tasks = {{2}}, .assign = {"me"}});
+  expect_command(
+      {"hand 3 over to @ann", "hand off 3 to @ann", "hand 3 off to @ann", "3 @ann instead"},
+      Update{.tasks = {{3}}, .assign = {"@ann"}, .reassign = true});
+  expect_command({"3 @ann instead of @bob", "give 3 to @ann, not @bob", "3 @ann rather than @bob"},
+                 Update{{{3}}, {}, {"@ann"}, {"@bob"}});
+  expect_offers({{"#2 not needed anymore", "cancel 2"},
+                 {"2 is no longer relevant", "cancel 2"},
+                 {"2 is a duplicate of 1", "cancel 2"},
+                 {"2 hosts not needed", "add 2 hosts not needed"},
+                 {"done 1 of 3", "done 1"},
+                 {"fixed 1 out of 3", "done 1"},
+                 {"note 3 of 5 shards are up", "note: 3 of 5 shards are up"},
+                 {"note 2 more alerts fired", "note: 2 more alerts fired"}});
+  expect_tasks({"close out the ticket", "take out 2", "hand over the pager", "hand 2 laptops to IT",
+                "i am on 2 calls", "i am on call"});
+}
+
+TEST(Grammar, ReadsConversationalIncidentCommands) {
+  expect_command({"declare P1 db down", "declare a p1 incident: db down", "declare db down (P1)"},
+                 Declare{"db down", "1"});
+  expect_command({"declare p99 is high"}, Declare{"p99 is high"});
+  expect_command({"declare P2 nodes down sev 1"}, Declare{"P2 nodes down", "1"});
+  expect_command({"this is a sev 2", "it's a P2 now", "P2", "sev p2"},
+                 SetIncident{.severity = "2"});
+  expect_command({"IC @ann", "@ann is our IC"}, SetIncident{.lead = "@ann"});
+  expect_command({"@ann is comms lead", "comms lead: @ann", "make @ann the comms lead"},
+                 SetRole{"comms", "@ann"});
+  expect_command({"postmortem", "show the post-mortem"}, Export{});
+  expect_offers({{"declare P0 db down", "declare db down sev 1"},
+                 {"is this a sev 2?", "sev 2"},
+                 {"this should be a P1", "sev 1"},
+                 {"@ann is database lead", "role database @ann"},
+                 {"I'm scribe", "role scribe @me"},
+                 {"all clear", "resolve"},
+                 {"we're all good now", "resolve"}});
+  expect_tasks({"postmortem needs an owner", "write the postmortem", "page the IC", "comms",
+                "find a comms lead", "clear the cache", "all good hosts need a patch",
+                "P1 alerts are muted", "move to s3"});
 }
 
 TEST(Grammar, ReadsSeveralLines) {
