@@ -7,7 +7,6 @@
 #include "crdt/base/planted.h"
 #include "slack/feature/field_write.h"
 #include "slack/incident/change/event_type.h"
-#include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
 
 namespace slack::incident {
@@ -170,7 +169,7 @@ void Draft::write(const FieldId& id, const std::string& value) {
     std::string plain = plain_text(value);
     plain.resize(std::min(plain.size(), crdt::kValueBytesMax));
     const std::string extra = markup_path(id.task);
-    if (markup_from_plain(plain) != value) {
+    if (implied_markup(plain) != value) {
       put(extra, value);
     } else if (!document().at(extra).empty() || edit_.written(extra) != nullptr) {
       edit_.remove(extra);

@@ -100,7 +100,16 @@ std::string markup_of(const crdt::Leaf& text, crdt::Document::Siblings markups) 
   for (const crdt::Leaf& markup : markups) {
     if (markup.stamp.request == text.stamp.request) return markup.value;
   }
-  return markup_from_plain(text.value);
+  return implied_markup(text.value);
+}
+
+// Every line of every list needs this, and most texts are their own markup.
+std::string implied_markup(std::string_view plain) {
+  const auto is_ordinary = [](char c) {
+    return c >= ' ' && c <= '~' && c != '@' && c != '#' && c != '&' && c != '<' && c != '>';
+  };
+  const bool same = std::ranges::all_of(plain, is_ordinary) && plain.find("://") == plain.npos;
+  return same ? std::string(plain) : markup_from_plain(plain);
 }
 
 std::string value_of(const crdt::Document& document, const FieldId& id, const crdt::Leaf& leaf) {

@@ -72,6 +72,8 @@ struct Field {
 // A task's text is stored as plain text, which release 0.1.0 reads. If that loses a link or a
 // mention, the same request also writes the markup to this path.
 [[nodiscard]] std::string markup_path(std::string_view task);
+// The markup of a text that has none stored. Equal to markup_from_plain().
+[[nodiscard]] std::string implied_markup(std::string_view plain);
 // Returns the markup of a text leaf. `markups` are the leaves at its markup_path().
 [[nodiscard]] std::string markup_of(const crdt::Leaf& text, crdt::Document::Siblings markups);
 

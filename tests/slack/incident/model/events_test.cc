@@ -7,6 +7,7 @@
 #include "slack/incident/model/history.h"
 #include "slack/incident/model/press.h"
 #include "slack/incident/view/forms.h"
+#include "slack/outbound/markup.h"
 #include "tests/slack/incident/channel.h"
 
 namespace slack::incident {
@@ -97,6 +98,13 @@ RC_GTEST_PROP(IncidentCodecs, ReadBackAPress, (std::uint64_t number)) {
         Press{UndoRequest{{number, 1}, crdt::WallTime(std::chrono::seconds(number % 1000))}}}) {
     RC_ASSERT(decode_press(encode(press)) == std::optional(press));
   }
+}
+
+RC_GTEST_PROP(IncidentCodecs, ImplyTheSameMarkupOnTheFastPath, (const std::string& bytes)) {
+  std::string plain = bytes;
+  for (char& c : plain) c = static_cast<char>(' ' + static_cast<unsigned char>(c) % 95);
+  plain += *rc::gen::element<std::string>("", " ", " http://x.example", " @U012AB3CD");
+  RC_ASSERT(implied_markup(plain) == markup_from_plain(plain));
 }
 
 RC_GTEST_PROP(IncidentCodecs, RefuseOrReadAnyBytes, (const std::string& bytes)) {
