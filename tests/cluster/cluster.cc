@@ -8,6 +8,7 @@
 
 #include "node/cli/common/blocks_text.h"
 #include "node/cli/demo/people.h"
+#include "node/cli/demo/slack.h"
 #include "node/os/clock.h"
 #include "node/os/text_file.h"
 
@@ -26,9 +27,11 @@ node::cli::SlashCommand slash(const Said& said) {
   return command;
 }
 
-Cluster::Cluster() {
-  auto made =
-      DemoCluster::create({.folder = folder_.path() / "demo", .binary = tests::muster_binary()});
+Cluster::Cluster(const std::string& slack_api_url) {
+  auto made = DemoCluster::create({.folder = folder_.path() / "demo",
+                                   .binary = tests::muster_binary(),
+                                   .slack_api_url = slack_api_url,
+                                   .bot_token = node::cli::kDemoToken});
   if (!made) {
     problem_ = made.error().message;
     return;
@@ -55,7 +58,16 @@ std::string Cluster::send(int peer, const node::HttpCall& call) {
 }
 
 std::string Cluster::list(int peer, std::string_view channel) {
-  return send(peer, Said{.text = "list all", .channel = std::string(channel)});
+  std::string pages = send(peer, Said{.text = "list all", .channel = std::string(channel)});
+  constexpr std::string_view kFooter = "Page 1 of ";
+  const std::size_t footer = pages.rfind(kFooter);
+  const int count =
+      footer == std::string::npos ? 1 : std::stoi(pages.substr(footer + kFooter.size()));
+  for (int page = 2; page <= count; ++page) {
+    const std::string text = "list all page " + std::to_string(page);
+    pages.append("\n").append(send(peer, Said{.text = text, .channel = std::string(channel)}));
+  }
+  return pages;
 }
 
 std::string Cluster::settle(std::chrono::milliseconds patience) {

@@ -33,7 +33,8 @@ class Cluster {
   static constexpr std::chrono::seconds kPatience{60};  // A sanitizer on a busy machine.
 
   // Starts all peers and waits until they are linked. problem() is empty if that went well.
-  Cluster();
+  // With a URL, the peers call the fake Slack there.
+  explicit Cluster(const std::string& slack_api_url = {});
 
   [[nodiscard]] const std::string& problem() const { return problem_; }
   [[nodiscard]] node::cli::DemoCluster& peers() { return *peers_; }
@@ -46,7 +47,7 @@ class Cluster {
   std::string send(int peer, const node::HttpCall& call);
   std::string send(int peer, const Said& said) { return send(peer, sign(slash(said))); }
 
-  // `/ir list all` there. Reading changes nothing, whoever asks.
+  // Every page of `/ir list all` there. Reading changes nothing, whoever asks.
   std::string list(int peer, std::string_view channel = "incident");
 
   // Empty once all is at rest (DemoCluster::settle), or what was in the way at the deadline, and
@@ -60,10 +61,10 @@ class Cluster {
   // The state hash of a peer; "?" if it does not say.
   std::string hash_of(int peer);
 
- private:
-  // What the peers say of themselves, for a failure's message.
+  // The peers' states and the ends of their logs, for failure messages.
   std::string evidence();
 
+ private:
   TemporaryFolder folder_;
   std::unique_ptr<node::cli::DemoCluster> peers_;
   std::string problem_;

@@ -64,6 +64,9 @@ TEST_F(Forget, APeerThatWasAwayForgetsTooAndWhatItBringsOfTheChannelGoes) {
     ASSERT_THAT(cluster.send(1 + task % 3, Said{.text = text, .channel = "room"}),
                 HasSubstr("secret"));
   }
+  for (const char* text : {"declare secret title", "note secret note", "update: secret update"}) {
+    ASSERT_THAT(cluster.send(1, Said{.text = text, .channel = "room"}), HasSubstr("secret"));
+  }
   ASSERT_THAT(cluster.send(1, Said{.text = "add plain", .channel = "other"}), HasSubstr("plain"));
   ASSERT_EQ(cluster.settle(), "");
   cluster.isolate(3);
@@ -83,7 +86,10 @@ TEST_F(Forget, APeerThatWasAwayForgetsTooAndWhatItBringsOfTheChannelGoes) {
   EXPECT_THAT(forget(1, name_of("room"), "all", 0), HasSubstr("durable on"));
   for (int peer = 1; peer <= 3; ++peer) {
     EXPECT_TRUE(eventually([&] {
-      return cluster.list(peer, "room").find("secret") == std::string::npos;
+      const std::string shown = cluster.list(peer, "room") +
+                                cluster.send(peer, Said{.text = "status", .channel = "room"}) +
+                                cluster.send(peer, Said{.text = "timeline", .channel = "room"});
+      return shown.find("secret") == std::string::npos;
     })) << peer;
     EXPECT_THAT(cluster.list(peer, "other"), HasSubstr("plain"));
     EXPECT_EQ(status(peer)["retention"]["forgotten"], 1) << peer;

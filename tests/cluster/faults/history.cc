@@ -19,7 +19,11 @@ std::string label_after(std::string_view line, std::size_t hash) {
 }
 
 constexpr std::string_view kConflict = "⚠️";
-constexpr std::string_view kStatus = " · !";  // Every task's line has one, no other line has.
+
+// Only a task's line has a status or, with the default status, the word "unassigned".
+bool is_task_line(std::string_view line) {
+  return line.find(" · !") != std::string_view::npos || line.ends_with(" · unassigned");
+}
 
 std::string line_of(Moment at, const std::string& what) {
   char time[32];
@@ -80,7 +84,7 @@ std::vector<ShownTask> tasks_in(std::string_view answer) {
     const std::size_t hash = line.find('#');
     if (line.starts_with(kConflict) && !tasks.empty()) {
       tasks.back().text.append("\n").append(line);
-    } else if (hash != std::string_view::npos && line.find(kStatus) != std::string_view::npos) {
+    } else if (hash != std::string_view::npos && is_task_line(line)) {
       tasks.push_back({label_after(line, hash), std::string(line)});
     }
   }

@@ -143,9 +143,10 @@ TEST(HistoryAnswers, AChangeIsAcknowledgedByATaskThatShowsItAndByNothingElse) {
     const auto command = history.typed({.kind = Kind::kReword, .mark = "v7"});
     return history.heard(command, history.sent(command, 1), answer, "");
   };
-  EXPECT_TRUE(acknowledged("🔵 #1 job-1 v7 · !assigned"));
+  EXPECT_TRUE(acknowledged("🔵 #1 job-1 v7 · unassigned"));
+  EXPECT_TRUE(acknowledged("🔵 #1 job-1 v7 · !assigned · @UA"));
   EXPECT_FALSE(
-      acknowledged("🔵 #1 job-1 v8 · !assigned\n#1: you wrote “job-1 v7”; @UB wrote "
+      acknowledged("🔵 #1 job-1 v8 · unassigned\n#1: you set “job-1 v7”; @UB set "
                    "“job-1 v8” 3 s after. Kept: “job-1 v8”."));
   EXPECT_FALSE(acknowledged("🤔 There is no task #1: v7.\nNothing was changed."));
   EXPECT_FALSE(acknowledged("The disk of this peer is full."));
