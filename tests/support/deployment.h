@@ -136,6 +136,24 @@ class Deployment {
     return poll_until(accepted, std::chrono::milliseconds(10));
   }
 
+  // Sends a signed request to `peer` only and returns the response's body. Requires status 200.
+  [[nodiscard]] std::string deliver(std::size_t peer, const node::HttpCall& call) const {
+    const node::HttpAnswer answer = public_client(peer).call(call).value();
+    if (answer.status == 200) return answer.body;
+    throw std::runtime_error(call.target + ": " + std::to_string(answer.status) + " " +
+                             answer.body);
+  }
+
+  // Sends `/ir text` to `peer` only and returns the reply as JSON text.
+  [[nodiscard]] std::string reply(std::size_t peer, const std::string& channel,
+                                  const std::string& text) const {
+    const node::cli::SlashCommand slash{.team_id = options_.team,
+                                        .channel_id = channel,
+                                        .text = text,
+                                        .trigger_id = node::cli::fresh_trigger_id()};
+    return deliver(peer, node::cli::signed_call(slash, kSigningSecret));
+  }
+
   // Whether the `running` peers are ready, are linked to each other and have the same state hash.
   [[nodiscard]] bool converged(const std::vector<std::size_t>& running = {0, 1, 2}) const {
     std::set<std::string> hashes;

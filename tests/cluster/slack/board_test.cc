@@ -37,13 +37,14 @@ class EmulatedSlack : public testing::Test {
     if (HasFailure() && cluster) ADD_FAILURE() << cluster->logs();
   }
 
-  // Waits until the channel's only message contains `text`. Fails if that is not the message that
-  // earlier calls saw.
+  // Waits until the channel's only message, apart from notices, contains `text`. Fails if that is
+  // not the message that earlier calls saw.
   testing::AssertionResult board_shows(const std::string& channel, const std::string& text,
                                        Pinned pinned = Pinned::kYes) {
     std::vector<SlackEmulator::Message> messages;
     const bool shown = poll_until([&] {
       messages = emulator.messages(channel);
+      std::erase_if(messages, [](const auto& message) { return message.notice; });
       return messages.size() == 1 && messages[0].pinned == (pinned == Pinned::kYes) &&
              messages[0].blocks.find(text) != std::string::npos;
     });
@@ -88,6 +89,10 @@ TEST_F(EmulatedSlack, ThreePeersPostPinAndUpdateOneBoard) {
   ASSERT_TRUE(board_shows(channel, "notify customers"));
   ASSERT_TRUE(cluster->command(2, channel, "done 1"));
   ASSERT_TRUE(board_shows(channel, "*1 unfinished task* of 2"));
+  ASSERT_TRUE(poll_until([&] { return emulator.messages(channel).size() > 1; }));
+  const auto messages = emulator.messages(channel);  // Newest first.
+  ASSERT_EQ(messages.size(), 2U);
+  EXPECT_THAT(messages[0].blocks, testing::HasSubstr("finished #1"));
 }
 
 TEST_F(EmulatedSlack, TheBoardUpdatesAfterAnyPeerIsKilled) {

@@ -93,7 +93,9 @@ std::vector<SlackEmulator::Message> SlackEmulator::messages(const std::string& c
   std::vector<Message> found;
   for (const auto& message : history.at("messages")) {
     const std::string ts = message.at("ts");
-    found.push_back({ts, message.value("blocks", nlohmann::json()).dump(), pinned.contains(ts)});
+    const std::string effect = message.value("/metadata/event_payload/id"_json_pointer, "");
+    found.push_back({ts, message.value("blocks", nlohmann::json()).dump(), pinned.contains(ts),
+                     effect.starts_with("notice-")});
   }
   return found;
 }
@@ -133,6 +135,18 @@ nlohmann::json SlackEmulator::user() const {
 
 void SlackEmulator::set_profile(const nlohmann::json& fields) const {
   call("users.profile.set", {{"user", kUser}, {"profile", fields}});
+}
+
+void SlackEmulator::invite(const std::string& channel, const std::string& user) const {
+  call("conversations.invite", {{"channel", channel}, {"users", user}});
+}
+
+std::string SlackEmulator::trigger() const {
+  return call("views.generateTriggerId", {{"user_id", kUser}}).at("trigger_id");
+}
+
+std::vector<nlohmann::json> SlackEmulator::views(const std::string& type) const {
+  return call("test.views", {{"type", type}}).at("views");
 }
 
 nlohmann::json SlackEmulator::call(const std::string& method, const nlohmann::json& body) const {

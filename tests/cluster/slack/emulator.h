@@ -29,6 +29,7 @@ class SlackEmulator {
     std::string ts;
     std::string blocks;  // JSON.
     bool pinned = false;
+    bool notice = false;  // The metadata marks it as a notice, so it is not a board.
   };
 
   // Installs the emulator under the build folder on first use. Returns when it accepts calls.
@@ -53,6 +54,14 @@ class SlackEmulator {
   // Reads kUser, or changes fields of that user's profile.
   [[nodiscard]] nlohmann::json user() const;
   void set_profile(const nlohmann::json& fields) const;
+
+  // Adds a user to a channel.
+  void invite(const std::string& channel, const std::string& user) const;
+
+  // Returns a trigger id that opens one modal for kUser.
+  [[nodiscard]] std::string trigger() const;
+  // The accepted views of one type, "modal" or "home", oldest first.
+  [[nodiscard]] std::vector<nlohmann::json> views(const std::string& type) const;
 
  private:
   // Calls a method with the test's own token.
