@@ -221,6 +221,7 @@ class Relay::Impl {
     error_code error;
     acceptor.open(tcp::v4(), error);
     if (!error) acceptor.bind({boost::asio::ip::address_v4::loopback(), 0}, error);
+    if (!error) acceptor.set_option(tcp::acceptor::reuse_address(true), error);  // For rebinding.
     if (!error) acceptor.listen(boost::asio::socket_base::max_listen_connections, error);
     if (error) return crdt::Error("cannot open a loopback port: " + error.message());
     const std::uint16_t number = acceptor.local_endpoint().port();
@@ -238,8 +239,13 @@ class Relay::Impl {
 
   void set(std::uint16_t number, const LaneState& state) {
     Port& at = port(number);
-    at.lane->state = state;
-    if (state.cut) return end_all(at);
+    const bool was_refusing = std::exchange(at.lane->state, state).refusing;
+    if (state.refusing && !was_refusing) stop_listening(at.acceptor);
+    if (!state.refusing && was_refusing) {
+      at.acceptor.listen();
+      accept(number);
+    }
+    if (state.cut || state.refusing) return end_all(at);
     for (const auto& one : std::set(at.carried)) one->look_again();
   }
 
@@ -250,9 +256,19 @@ class Relay::Impl {
     for (const auto& one : std::set(port.carried)) one->end();  // end() takes itself out.
   }
 
+  // The port stays bound, so that the kernel gives it to no other socket.
+  static void stop_listening(tcp::acceptor& acceptor) {
+    const tcp::endpoint address = acceptor.local_endpoint();
+    acceptor.close();
+    acceptor.open(address.protocol());
+    acceptor.set_option(tcp::acceptor::reuse_address(true));
+    acceptor.bind(address);
+  }
+
   void accept(std::uint16_t number) {
     port(number).acceptor.async_accept([this, number](error_code error, tcp::socket socket) {
       if (error == boost::asio::error::operation_aborted) return;
+      if (port(number).lane->state.refusing) return;
       if (!error) carry(number, std::move(socket));
       accept(number);
     });

@@ -28,9 +28,10 @@ struct Passage {
 };
 
 struct LaneState {
-  Passage forth;     // From the side that dialled.
-  Passage back;      // To it.
-  bool cut = false;  // Resets what it carries and every new connection, as a firewall would.
+  Passage forth;          // From the side that dialled.
+  Passage back;           // To it.
+  bool cut = false;       // Resets what it carries and every new connection, as a firewall would.
+  bool refusing = false;  // Like `cut`, but connect() fails, so a client knows it sent nothing.
 };
 
 class Relay {

@@ -122,6 +122,23 @@ TEST_F(RelayTest, CarriesBothWaysAndPassesAnOrderlyEndOn) {
   EXPECT_EQ(far.hear(5), "still");
 }
 
+TEST_F(RelayTest, ARefusingLaneFailsConnectAndThenReopensOnTheSamePort) {
+  const Socket earlier(dial(open_lane));
+  const Socket earlier_far(accepted());
+  relay.set(open_lane, LaneState{.refusing = true});
+  EXPECT_EQ(earlier.hear(1), "reset");
+  const Socket refused(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  const sockaddr_in address = loopback(open_lane);
+  const auto* target = reinterpret_cast<const sockaddr*>(&address);
+  EXPECT_EQ(::connect(refused.descriptor(), target, sizeof address) == 0 ? 0 : errno, ECONNREFUSED);
+
+  relay.set(open_lane, LaneState{});
+  const Socket near(dial(open_lane));
+  const Socket far(accepted());
+  near.say("again");
+  EXPECT_EQ(far.hear(5), "again");
+}
+
 TEST_F(RelayTest, ASilentDirectionKeepsWhatIsSaidAndTheOtherGoesOn) {
   const Socket near(dial(open_lane));
   const Socket far(accepted());
