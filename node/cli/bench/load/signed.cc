@@ -38,6 +38,13 @@ void SignedRequests::add(const SlashCommand& command, const std::string& timesta
 
 SignedRequests SignedRequests::sign(const Destination& destination, const Workload& workload,
                                     const Batch& batch) {
+  return sign_each(
+      destination, [&](std::uint64_t index) { return workload.command(index); }, batch);
+}
+
+SignedRequests SignedRequests::sign_each(const Destination& destination,
+                                         const std::function<SlashCommand(std::uint64_t)>& command,
+                                         const Batch& batch) {
   CHECK(batch.per_second > 0);
   SignedRequests requests(destination);
   requests.rests_.reserve(std::min<std::size_t>(batch.count * kRestBytes, kBytesMax));
@@ -45,7 +52,7 @@ SignedRequests SignedRequests::sign(const Destination& destination, const Worklo
   for (std::uint64_t i = 0; i < batch.count && requests.rests_.size() < kBytesMax; ++i) {
     const std::chrono::duration<double> after(static_cast<double>(i) / batch.per_second);
     const auto at = began + std::chrono::floor<std::chrono::seconds>(after);
-    requests.add(workload.command(batch.from + i), std::to_string(at.count()));
+    requests.add(command(batch.from + i), std::to_string(at.count()));
   }
   return requests;
 }

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -36,6 +37,11 @@ class SignedRequests {
   // REQUIRES batch.per_second > 0
   [[nodiscard]] static SignedRequests sign(const Destination& destination, const Workload& workload,
                                            const Batch& batch);
+
+  // Like sign(), for the commands that a function of the index returns.
+  [[nodiscard]] static SignedRequests sign_each(
+      const Destination& destination, const std::function<SlashCommand(std::uint64_t)>& command,
+      const Batch& batch);
 
   // The commands that fill the workload's channels.
   [[nodiscard]] static SignedRequests sign_fill(const Destination& destination,
