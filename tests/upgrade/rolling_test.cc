@@ -1,9 +1,12 @@
 // Upgrades a cluster of the released binary to the current one, peer by peer, under traffic.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <iostream>
 #include <thread>
 
+#include "node/cli/harness/event_sender.h"
+#include "node/os/clock.h"
 #include "tests/cluster/persona/driver.h"
 #include "tests/cluster/persona/noisy_photo.h"
 #include "tests/upgrade/release.h"
@@ -11,6 +14,9 @@
 
 namespace tests {
 namespace {
+
+using testing::AllOf;
+using testing::HasSubstr;
 
 constexpr std::chrono::milliseconds kStepInterval{100};
 constexpr int kDrainMs = 500;  // Long enough for commands to reach a draining peer.
@@ -21,6 +27,20 @@ struct Upgrade : testing::Test {
     cluster.set_binary(peer, muster_binary());
     cluster.enable_oauth(peer);
     cluster.start(peer);
+  }
+
+  // Posts a message and pins it. Only `peer` gets the events.
+  void pin_message(std::size_t peer, const std::string& channel, const std::string& text) {
+    std::vector<slack::fake::OutgoingEvent> events;
+    slack->with([&](auto& api) {
+      const auto now = node::read_clock().wall;
+      api.people().pin(now, channel, "UBOB", api.people().say(now, channel, "UBOB", text));
+      events = api.events().take();
+    });
+    for (const auto& event : events) {
+      std::ignore =
+          cluster.deliver(peer, node::cli::signed_body(event.body, Deployment::kSigningSecret));
+    }
   }
 
   std::unique_ptr<node::cli::DemoSlack> slack = node::cli::DemoSlack::open().value();
@@ -35,6 +55,7 @@ TEST_F(Upgrade, RollingUpgradeUnderTrafficLosesNothing) {
   ASSERT_TRUE(poll_until(converged)) << cluster.logs();
 
   const std::array workloads = {incident_workload(cluster, *slack),
+                                lifecycle_workload(cluster, *slack),
                                 persona_workload(cluster, *slack)};
   std::jthread traffic([&](const std::stop_token& stop) {
     while (!stop.stop_requested()) {
@@ -83,6 +104,50 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsTokensPairsAndPictures) {
   driver.await_away("UANN");
   driver.set_status(1, "UANN", "");
   driver.await_own("UANN");
+}
+
+// As above, peer 1 can get the new data only from the released peer, which also changes it.
+TEST_F(Upgrade, AReleasedPeerStoresAndForwardsIncidentsLinksNotesAndPins) {
+  const std::string link = "<https://ci.example.com/4127|deploy 4127>";
+  const auto run = [&](std::size_t peer, const std::string& text) {
+    return cluster.reply(peer, "C1", text);
+  };
+  await_convergence(cluster);
+  ASSERT_THAT(run(0, "add restart the cache"), HasSubstr("#1"));
+  ASSERT_THAT(run(0, "add page the vendor"), HasSubstr("#2"));
+  await_convergence(cluster);
+  ASSERT_TRUE(cluster.stop(0) && cluster.stop(1));
+  start_upgraded(0);
+  await_convergence(cluster, {0, 2});
+  ASSERT_THAT(run(0, "declare Checkout is down sev 1"), HasSubstr("declared"));
+  ASSERT_THAT(run(0, "add roll back " + link), HasSubstr(link));
+  ASSERT_THAT(run(0, "note the errors began at noon"), HasSubstr("noted"));
+  ASSERT_THAT(run(0, "note 2 their ticket is 881"), HasSubstr("noted"));
+  pin_message(0, "C1", "the pool is exhausted");
+  await_convergence(cluster, {0, 2});
+
+  ASSERT_TRUE(cluster.stop(0) && cluster.stop(2));
+  cluster.start(2);
+  start_upgraded(1);
+  await_convergence(cluster, {1, 2});
+  EXPECT_THAT(run(2, "list"), AllOf(HasSubstr("*3 tasks* of 3"), HasSubstr("deploy 4127")));
+  ASSERT_THAT(run(2, "3 !red"), HasSubstr("!red"));
+  await_convergence(cluster, {1, 2});
+  EXPECT_THAT(run(1, "status"),
+              AllOf(HasSubstr("SEV1 · Checkout is down"), HasSubstr(link + " · !red")));
+  EXPECT_THAT(run(1, "history 2"), HasSubstr("their ticket is 881"));
+  // The release's entries have no order within a second.
+  const auto is_complete =
+      AllOf(HasSubstr("ran “add restart the cache”"), HasSubstr("ran “add page the vendor”"),
+            testing::ContainsRegex("declared the incident.*added #3.*began at noon.*ticket is 881"),
+            HasSubstr("the pool is exhausted"), HasSubstr("ran “3 !red”"));
+  EXPECT_THAT(run(1, "timeline"), is_complete);
+
+  ASSERT_TRUE(cluster.stop(2));
+  start_upgraded(2);
+  cluster.start(0);
+  await_convergence(cluster);
+  for (const std::size_t peer : Deployment::kPeers) EXPECT_THAT(run(peer, "timeline"), is_complete);
 }
 
 }  // namespace

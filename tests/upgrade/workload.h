@@ -27,6 +27,8 @@ class UpgradeWorkload {
 
 std::unique_ptr<UpgradeWorkload> incident_workload(const Deployment& cluster,
                                                    const node::cli::DemoSlack& slack);
+std::unique_ptr<UpgradeWorkload> lifecycle_workload(const Deployment& cluster,
+                                                    const node::cli::DemoSlack& slack);
 std::unique_ptr<UpgradeWorkload> persona_workload(const Deployment& cluster,
                                                   node::cli::DemoSlack& slack);
 
