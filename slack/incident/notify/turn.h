@@ -42,7 +42,8 @@ struct Memory {
   std::map<std::string, std::string> cursors;          // Of paged calls, by step name.
   std::map<std::string, std::string> direct_channels;  // By user.
   crdt::Instant reminders_checked_until = crdt::Instant::min();
-  crdt::Instant summary_unsafe_until = crdt::Instant::min();  // A lost update may still land.
+  std::string summary_state = "unseen";  // The summary's stored value in the last turn.
+  crdt::Instant summary_state_since;
   std::string channel_to_join;
   bool name_taken = false;
 };
@@ -80,6 +81,7 @@ struct Turn {
   crdt::WallTime now;
   std::vector<Step> steps{};
   std::optional<crdt::Instant> review_at{};
+  bool postponed = false;  // A call is needed, even if none could be proposed.
 
   // Where the incident's calls go. Until it has a channel, only the installation is usable.
   [[nodiscard]] const ChannelId& address() const {

@@ -73,7 +73,8 @@ WatchedIncident::Waits WatchedIncident::examine(const std::function<void()>& on_
   plan_notices(turn, notices);
   plan_summary(turn);
 
-  has_steps_ = !turn.steps.empty() || !record.intents.empty() || !memory_.activities.empty();
+  has_steps_ = turn.postponed || !turn.steps.empty() || !record.intents.empty() ||
+               !memory_.activities.empty();
   if (has_steps_) turn.reached(turn.steady() + kReviewEvery);
   if (!has_steps_) row_ = 0;
   return start_first(turn, on_done);
