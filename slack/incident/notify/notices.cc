@@ -149,6 +149,11 @@ std::optional<Activity> load_activity(FeatureContext& context, const crdt::Bytes
   return activity ? std::optional(*std::move(activity)) : std::nullopt;
 }
 
+// One owner can have been refused while another created the channel.
+bool lacks_channel_for_good(const Turn& turn) {
+  return !turn.record.refused.empty() && !turn.incident.channel;
+}
+
 // Returns the notices that are delivered for good, as opposed to those of an intent.
 std::set<NoticeId> delivered_notices(const NoticeRecord& record) {
   std::set<NoticeId> delivered = record.covered;
@@ -190,7 +195,7 @@ void collect_activities(Turn& turn, std::vector<Notice>& notices) {
     // The record is gone if the channel has been purged.
     const auto stored = turn.handle.context.record(entry->first);
     if (pending.audiences.empty() || pending.time < turn.now - kNoticeLifetime ||
-        !turn.record.refused.empty() || (stored && !*stored)) {
+        lacks_channel_for_good(turn) || (stored && !*stored)) {
       entry = activities.erase(entry);
       continue;
     }
@@ -249,7 +254,7 @@ void collect_obstacles(Turn& turn, std::vector<Notice>& notices) {
              ", but I can't post the board there because I'm not a member. Mention me in that "
              "channel to invite me, and the board will appear.");
   }
-  if (!record.refused.empty()) {
+  if (lacks_channel_for_good(turn)) {
     tell("refused", turn.incident.declared_by, turn.incident.declared_at,
          "Slack would not let me create a channel for " + in_quotes(turn.incident.title.value()) +
              " (`" + escaped(record.refused, 80) +
