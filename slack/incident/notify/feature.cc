@@ -6,6 +6,7 @@
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/links.h"
 #include "slack/incident/notify/notices.h"
+#include "slack/incident/notify/stray_incident.h"
 #include "slack/incident/notify/watched.h"
 
 namespace slack::incident {
@@ -46,7 +47,9 @@ class NoticeFeature final : public Feature {
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
     if (key.starts_with(kActivityKeyPrefix)) return add_activity(key, row);
     if (key.starts_with(kLinkKeyPrefix)) {
-      shared_->merges.add(context, std::string(key.substr(kLinkKeyPrefix.size())));
+      const std::string channel(key.substr(kLinkKeyPrefix.size()));
+      link_stray_incidents(context, channel);
+      shared_->merges.add(context, channel);
       return true;
     }
     if (key.starts_with(kSettingsDocument)) {

@@ -7,6 +7,7 @@
 #include "slack/incident/notify/courier.h"
 #include "slack/incident/notify/message_fetcher.h"
 #include "slack/incident/notify/notices.h"
+#include "slack/incident/notify/stray_incident.h"
 #include "slack/outbound/backoff.h"
 
 namespace slack::incident {
@@ -46,7 +47,10 @@ void WatchedIncident::forward_merged_changes() {
 
 WatchedIncident::Waits WatchedIncident::examine(const std::function<void()>& on_done) {
   FeatureContext& context = handle_.context;
-  if (document_changed_) forward_merged_changes();
+  if (document_changed_) {
+    link_stray_incidents(context, handle_.id.channel);
+    forward_merged_changes();
+  }
   const auto stored = context.copy_of(handle_.id.notice_key());
   const auto document = context.document(handle_.id.incident_key());
   if (!stored || !document) return {context.now().steady + kRepairWait};
