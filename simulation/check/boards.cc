@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "crdt/repository/repository.h"
+#include "slack/incident/model/incident.h"
 #include "slack/incident/model/tasks.h"
 #include "slack/incident/view/board.h"
 
@@ -50,7 +51,8 @@ std::string judge(const slack::fake::ChannelMessage& board, const crdt::Document
 std::string judge(const std::vector<const slack::fake::ChannelMessage*>& boards,
                   const crdt::Document& document, const BoardsWanted& wanted) {
   const std::size_t tasks = slack::incident::read_tasks(document).tasks.size();
-  if (boards.empty()) return tasks == 0 ? "" : "has no board";
+  const bool declared = slack::incident::read_incident(document, {}).declared;
+  if (boards.empty()) return tasks == 0 && !declared ? "" : "has no board";
   if (boards.size() > 1 && !wanted.channels) {
     return "has " + std::to_string(boards.size()) + " boards";
   }
@@ -90,7 +92,10 @@ std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& stor
   const auto read =
       repository.scan_documents([&](const std::string& key, const crdt::Document& document) {
         if (!wrong.empty() || !key.starts_with(prefix)) return;
-        const std::string channel = key.substr(prefix.size());
+        const auto incident =
+            slack::incident::read_incident(document, *slack::incident::ChannelId::from_key(key));
+        if (!incident.channel || incident.merged_into) return;
+        const std::string& channel = incident.channel->channel;
         if (wanted.channels && !wanted.channels->contains(channel)) return;
         std::vector<const slack::fake::ChannelMessage*> boards;
         for (const slack::fake::ChannelMessage& message : slack.messages(channel)) {

@@ -58,6 +58,10 @@ class Oracle {
   };
   [[nodiscard]] Promise sent(std::size_t command, NodeIndex node, std::uint64_t incarnation,
                              std::int64_t signed_second);
+  // A request of the incident workload was sent. Only its number of timeline entries is checked.
+  void sent(const crdt::RequestId& request, std::int64_t signed_second) {
+    stamps_[request].insert(signed_second);
+  }
   void answered(Time at, std::size_t command, NodeIndex node, std::uint64_t incarnation,
                 const Promise& promise, std::string_view body, const Kept& kept);
   // A peer does not have an answered change although nothing is broken and it had time.

@@ -4,6 +4,7 @@
 #include "simulation/check/effects_asked.h"
 #include "simulation/check/oracle.h"
 #include "simulation/check/task_paths.h"
+#include "simulation/plan/incidents.h"
 #include "slack/fake/workspace.h"
 #include "slack/incident/model/tasks.h"
 
@@ -196,7 +197,7 @@ void Oracle::check_presses(Time at, const History::Details& details) {
 
 void Oracle::check_model(Time at, const StoreView& core, const History& history) {
   for (const auto& [key, document] : core.documents) {
-    if (is_forgotten(key)) continue;
+    if (is_forgotten(key) || is_of_incident_workload(key)) continue;
     std::set<crdt::Dot> live;
     for (const auto& [path, siblings] : document.leaves) {
       if (!path.starts_with(kTaskPaths)) continue;

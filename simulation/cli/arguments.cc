@@ -26,7 +26,7 @@ const std::vector<Clash>& clashes() {
   static const std::vector<Clash> kClashes{
       {"--replay",
        {"--seed", "--seeds", "--for", "--minutes", "--hours", "--nodes", "--members", "--faults",
-        "--store", "--personas"},
+        "--store", "--personas", "--incidents"},
        "the plan in the file says it"},
       {"--hours", {"--minutes"}, "both say how long a run is"},
       {"--for", {"--seeds"}, "both say when to stop"},
@@ -117,9 +117,11 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
   request.exactly = arguments.faults.find("default") == std::string::npos &&
                     arguments.faults != "all" && !arguments.faults.starts_with("-");
   options.personas = arguments.personas.value_or(0);
-  // No injected bug concerns personas, so those runs do not spend time on them.
-  request.personas_by_chance = !arguments.personas && !request.exactly && arguments.plant.empty() &&
-                               !arguments.planted_table;
+  options.incidents = arguments.incidents.value_or(0);
+  // No injected bug needs these workloads, so those runs do not spend time on them.
+  const bool by_chance = !request.exactly && arguments.plant.empty() && !arguments.planted_table;
+  request.personas_by_chance = by_chance && !arguments.personas && options.incidents == 0;
+  request.incidents_by_chance = by_chance && !arguments.incidents && options.personas == 0;
   if (arguments.replay.empty()) return request;
   auto text = read_file(arguments.replay);
   if (!text) return text.error();
@@ -141,6 +143,7 @@ std::string replay_line(const Arguments& arguments, std::uint64_t seed) {
   if (arguments.nodes != usual.nodes) line += " --nodes " + std::to_string(arguments.nodes);
   if (arguments.members > 0) line += " --members " + std::to_string(arguments.members);
   if (arguments.personas) line += " --personas " + std::to_string(*arguments.personas);
+  if (arguments.incidents) line += " --incidents " + std::to_string(*arguments.incidents);
   std::array<char, 32> number{};
   if (arguments.hours > 0) {
     std::snprintf(number.data(), number.size(), " --hours %g", arguments.hours);

@@ -68,11 +68,14 @@ void Console::end(const Totals& totals) {
 }
 
 bool Console::show_missing(const Coverage& coverage) {
-  for (std::size_t i = 0; i < kMarks; ++i) {
+  bool complete = true;
+  for (std::size_t i = 0; i < kRequiredMarks; ++i) {
     const Mark mark = static_cast<Mark>(i);
-    if (coverage.count(mark) == 0) std::cerr << "never reached: " << name_of(mark) << "\n";
+    if (coverage.count(mark) > 0) continue;
+    std::cerr << "never reached: " << name_of(mark) << "\n";
+    complete = false;
   }
-  return coverage.reached() == kMarks;
+  return complete;
 }
 
 void Console::explain(const Report& report) {

@@ -76,6 +76,10 @@ Personas
   In some runs, users also connect the app and change their status, name and photo. --personas 4
   makes that the main workload of every run, with four users. --personas 0 turns it off.
 
+Incidents
+  In some runs, users also declare and run incidents, and each request goes to several peers.
+  --incidents 3 makes that the main workload, in three channels. --incidents 0 turns it off.
+
 Examples
   muster-sim --seed 7                            one run, in full words
   muster-sim --seed 1 --seeds 500 --twice        each seed in two processes, compared
@@ -285,6 +289,8 @@ void add_options(CLI::App& app, Arguments& to) {
       ->check(CLI::Range(kMembersMin, kNodesMax));
   app.add_option("--personas", to.personas, "users of the persona workload; default: by seed")
       ->check(CLI::Range(std::uint64_t{0}, kPersonasMax));
+  app.add_option("--incidents", to.incidents, "channels of the incident workload; default: by seed")
+      ->check(CLI::Range(std::uint64_t{0}, kIncidentsMax));
   app.add_option("--faults", to.faults, "what may break; default: default");
   app.add_option("--store", to.store, "what nodes keep their state in: memory (default) or lmdb");
   app.add_option("--replay", to.replay, "run the plan in this file")->check(CLI::ExistingFile);

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "simulation/plan/incidents.h"
 #include "simulation/plan/personas.h"
 #include "simulation/plan/planted.h"
 #include "simulation/report/diagram_page.h"
@@ -36,6 +37,7 @@ crdt::Result<WorkerRequest> parse_request(const std::string& line) {
   request.options = std::move(*options);
   request.exactly = in.value("exactly", false);
   request.personas_by_chance = in.value("personas_by_chance", false);
+  request.incidents_by_chance = in.value("incidents_by_chance", false);
   request.plan = in.value("plan", "");
   request.keep_digests = in.value("keep", false);
   request.html = in.value("html", "");
@@ -82,7 +84,9 @@ crdt::Result<Plan> WorkerRequest::make_plan() const {
   if (!plan.empty()) return parse_plan(plan);
   Options drawn = draw_options(options, exactly);
   if (drawn.personas > 0) focus_on_personas(drawn);
+  if (drawn.incidents > 0) focus_on_incidents(drawn);
   if (personas_by_chance) add_personas_by_chance(drawn);
+  if (incidents_by_chance) add_incidents_by_chance(drawn);
   return draw_plan(drawn);
 }
 
@@ -90,6 +94,7 @@ std::string to_json(const WorkerRequest& request) {
   json out{{"options", to_text(request.options)}, {"exactly", request.exactly}};
   if (!request.plan.empty()) out["plan"] = request.plan;
   if (request.personas_by_chance) out["personas_by_chance"] = true;
+  if (request.incidents_by_chance) out["incidents_by_chance"] = true;
   if (request.keep_digests) out["keep"] = true;
   if (!request.html.empty()) out["html"] = request.html;
   if (!request.planted.empty()) out["planted"] = request.planted;

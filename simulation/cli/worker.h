@@ -27,7 +27,8 @@ struct WorkerRequest {
   std::string
       html;  // Where not empty: the run is drawn into this file (simulation/core/diagram.h).
 
-  bool personas_by_chance = false;  // The seed decides whether the run has personas.
+  bool personas_by_chance = false;   // The seed decides whether the run has personas.
+  bool incidents_by_chance = false;  // The seed decides whether it has the incident workload.
 
   [[nodiscard]] crdt::Result<Plan> make_plan() const;
 };

@@ -92,6 +92,7 @@ void ApiNetwork::call(NodeIndex from, std::uint64_t mind, node::ApiCall call, On
   };
   Dice& dice = dice_[from];
   const Fate fate = draw_fate(from);
+  if (on_sending_) on_sending_(from, call, fate == Fate::kError);
   Duration out = std::min(kWayMin + dice.exponential(kWayMean), kWayMax);
   const Duration back = std::min(kWayMin + dice.exponential(kWayMean), kWayMax);
   if (fate == Fate::kLost || fate == Fate::kLostDone) {
@@ -151,10 +152,8 @@ slack::fake::WebReply ApiNetwork::perform(ExecutedCall& sent) {
   slack::fake::WebReply reply = slack_.perform(kRunBegins + scheduler_.now(), call.method,
                                                call.body, call.token, call.image, call.url);
   if (reply.status == 429) ++limits_met_;
-  if (observer_) {
-    sent.response = reply.body;
-    observer_(sent);
-  }
+  if (!observers_.empty()) sent.response = reply.body;
+  for (const auto& observer : observers_) observer(sent);
   return reply;
 }
 

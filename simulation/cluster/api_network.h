@@ -60,8 +60,11 @@ class ApiNetwork {
   void fetch(NodeIndex from, node::PictureCall call,
              std::function<void(node::PictureAnswer)> on_answer);
   void observe(std::function<void(const ExecutedCall&)> observer) {
-    observer_ = std::move(observer);
+    observers_.push_back(std::move(observer));
   }
+  // The observer sees each call as it leaves its node, and whether a fault will refuse it.
+  using OnSending = std::function<void(NodeIndex from, const node::ApiCall&, bool refused)>;
+  void observe_sending(OnSending observer) { on_sending_ = std::move(observer); }
 
   [[nodiscard]] slack::fake::SlackWebApi& slack() { return slack_; }
   [[nodiscard]] SlackWeather& weather(NodeIndex node) { return weather_[node]; }
@@ -90,7 +93,8 @@ class ApiNetwork {
   slack::fake::SlackWebApi slack_{kToken};
   std::vector<SlackWeather> weather_;
   std::vector<Dice> dice_;
-  std::function<void(const ExecutedCall&)> observer_;
+  std::vector<std::function<void(const ExecutedCall&)>> observers_;
+  OnSending on_sending_;
   std::uint64_t calls_ = 0;
   std::uint64_t limits_met_ = 0;
   struct Hush {

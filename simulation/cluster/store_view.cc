@@ -148,10 +148,11 @@ Outline outline_of(node::Store& store) {
   return outline;
 }
 
-std::map<crdt::RequestId, std::size_t> StoreView::told() const {
+std::map<crdt::RequestId, std::size_t> StoreView::told(std::string_view except) const {
   std::map<crdt::RequestId, std::size_t> counts;
   for (const auto& [key, value] : timeline) {
     if (slack::incident::is_activity(value)) continue;
+    if (!except.empty() && key.starts_with(except)) continue;
     if (const auto request = request_of(key)) ++counts[*request];
   }
   return counts;

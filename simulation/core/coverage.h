@@ -96,9 +96,38 @@ enum class Mark {
   kHalfPairChecked,
   kDefaultPairChecked,
   kPersonaDataLost,
+  kIncidentChanged,
+  kChangedByMention,
+  kChangedByButton,
+  kMessagePinned,
+  kPlaybookRun,
+  kChangeUndone,
+  kChannelCreated,
+  kChannelNoticeSeen,
+  kAssigneeNotified,
+  kReplacementReported,
+  kConflictReported,
+  kReminderSeen,
+  kSummaryChecked,
+  kPrivateIncidentChecked,
+  kIncidentHandledTwice,
+  // From here on, the marks count exceptions that the incident checkers apply. Some are too rare
+  // for --every-mark to require them.
+  kUndoRevertedTwo,
+  kReplayNeededSecondHandling,
+  kIncidentMerged,
+  kIncidentDataLost,
+  kChannelRefused,
+  kNoticeFromTwoOwners,
+  kReminderFromTwoOwners,
+  kRepostedWithoutSearch,
+  kDirectMessageRefused,
+  kReminderYielded,
+  kSummaryOrphaned,
 };
 
-inline constexpr std::size_t kMarks = static_cast<std::size_t>(Mark::kPersonaDataLost) + 1;
+inline constexpr std::size_t kMarks = static_cast<std::size_t>(Mark::kSummaryOrphaned) + 1;
+inline constexpr std::size_t kRequiredMarks = static_cast<std::size_t>(Mark::kUndoRevertedTwo);
 
 [[nodiscard]] std::string_view name_of(Mark mark);
 

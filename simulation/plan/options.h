@@ -122,6 +122,7 @@ struct Options {
   std::uint64_t persona_queue = 10;       // The size of the queue and of the dead-letter queue.
   std::uint64_t event_fault_percent = 0;  // Of Slack's events: delayed, duplicated or lost.
   Duration token_lifetime{};              // Zero disables token rotation.
+  std::uint64_t incidents = 0;            // Channels of the incident workload.
   StoreKind store = StoreKind::kMemory;
   std::set<FaultKind> faults;
 
@@ -134,6 +135,7 @@ inline constexpr std::uint64_t kNodesMax = 26;  // A letter each, and gossip's o
 inline constexpr std::uint64_t kMembersMin = 2;
 inline constexpr std::uint64_t kPersonasMax =
     20;  // More would exceed Slack's rate limit for photos.
+inline constexpr std::uint64_t kIncidentsMax = 20;  // With more, each channel gets few steps.
 inline constexpr Duration kLengthMax = 24h;
 
 // Where records are kept for minutes, nobody may send anything again after more than this: in

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "simulation/core/dice.h"
+#include "simulation/plan/incidents.h"
 #include "simulation/plan/orders.h"
 #include "simulation/plan/people.h"
 #include "simulation/plan/personas.h"
@@ -114,6 +115,7 @@ std::string with_nodes(std::string_view words, const std::vector<NodeIndex>& nod
 
 Plan draw_plan(const Options& options) {
   Plan plan{options, draw_commands(options), draw_faults(options), {}, draw_persona_steps(options)};
+  plan.incidents = draw_incident_steps(options);
   if (options.members > 0) draw_orders(plan);
   return plan;
 }
@@ -158,6 +160,7 @@ std::size_t events_of(const Plan& plan) {
   std::size_t events =
       plan.commands.size() + plan.orders.size() + plan.faults.size() + plan.personas.size();
   for (const Command& command : plan.commands) events += command.doubles.size();
+  for (const Command& step : plan.incidents) events += 1 + step.doubles.size();
   return events;
 }
 

@@ -136,6 +136,7 @@ struct Plan {
   std::vector<Fault> faults;
   std::vector<Order> orders;
   std::vector<PersonaStep> personas{};
+  std::vector<Command> incidents{};  // See simulation/plan/incidents.h.
 
   bool operator==(const Plan&) const = default;
 };
@@ -153,7 +154,7 @@ struct Plan {
 [[nodiscard]] std::string to_text(const Plan& plan);
 [[nodiscard]] crdt::Result<Plan> parse_plan(std::string_view text);
 
-// What happens in it: commands, their second deliveries, orders, persona steps and faults.
+// What happens in it: commands, their second deliveries, orders, workload steps and faults.
 [[nodiscard]] std::size_t events_of(const Plan& plan);
 
 }  // namespace simulation

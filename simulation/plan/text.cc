@@ -7,6 +7,7 @@
 //   0:20.000000 fault partition for=0:20.000000 nodes=a,c amount=0 salt=77
 //   0:21.000000 order join about=d token=t1 to=a,b
 //   0:22.000000 persona onboard user=UP1 to=a emoji=:house: name=Home photo=house
+//   0:23.000000 incident trigger=1 user=UI1 channel=CI1 to=a doubles=b@0:01.000000 text=/ir sev 1
 //
 // '*' marks a delivery with a signature of its own, '@' one that comes so much later. Lines that
 // begin with '#' are remarks. By hand, trigger, doubles, amount and salt may be left out.
@@ -16,6 +17,7 @@
 #include <set>
 
 #include "crdt/base/number_in.h"
+#include "simulation/plan/incidents.h"
 #include "simulation/plan/personas.h"
 #include "simulation/plan/plan.h"
 #include "slack/fake/workspace.h"
@@ -41,8 +43,7 @@ std::string list_of(const std::vector<Delivery>& deliveries) {
   return text;
 }
 
-std::string line_of(const Command& command) {
-  const std::string kind = command.looked ? " press" : " command";
+std::string line_of(const Command& command, const char* kind) {
   const std::string looked = command.looked ? " looked=" + to_text(*command.looked) : "";
   return to_text(command.at) + kind + " trigger=" + std::to_string(command.trigger) +
          " user=" + command.user + " channel=" + command.channel + looked +
@@ -219,6 +220,28 @@ crdt::Result<void> parse_command(Time at, std::string_view line, bool pressed, P
   return in.end();
 }
 
+crdt::Result<void> parse_incident_step(Time at, std::string_view line, Plan& plan) {
+  Reader in(line, plan.options.nodes);
+  Command step{at,
+               in.number("trigger", plan.incidents.size() + 1),
+               std::string(in.take("user")),
+               std::string(in.take("channel")),
+               std::string(in.take("text")),
+               in.deliveries("to")};
+  if (in.has("doubles")) step.doubles = in.deliveries("doubles");
+  if (plan.options.incidents == 0 || !is_of_incident_workload(step.channel)) {
+    in.complain("is unknown: the option incidents=N adds CI1 to CIN", "channel", step.channel);
+  }
+  bool known = false;
+  for (std::uint64_t i = 0; i < kResponders; ++i) known |= step.user == responder(i);
+  if (!known) in.complain("is not one of UI1 to UI4", "user", step.user);
+  if (step.attempts.empty() || step.attempts.size() > slack::fake::kAttemptsMax) {
+    in.complain("must name one to four nodes", "to", "");
+  }
+  plan.incidents.push_back(std::move(step));
+  return in.end();
+}
+
 crdt::Result<void> parse_fault(Time at, std::string_view line, Plan& plan) {
   const std::string_view name = take(line, ' ');
   const auto info = std::find_if(all_faults().begin(), all_faults().end(),
@@ -293,6 +316,7 @@ crdt::Result<void> parse_line(std::string_view line, Plan& plan,
     return parse_command(*at, line, kind == "press", plan, triggers);
   }
   if (kind == "fault") return parse_fault(*at, line, plan);
+  if (kind == "incident") return parse_incident_step(*at, line, plan);
   if (kind == "persona") return parse_persona_step(*at, line, plan);
   if (kind == "order" && plan.options.members > 0) return parse_order(*at, line, plan);
   if (kind == "order") return crdt::Error("only a run with members=2 or more has operators");
@@ -305,7 +329,12 @@ std::string to_text(const Plan& plan) {
   std::vector<std::pair<Time, std::string>> lines;
   for (const Fault& fault : plan.faults) lines.emplace_back(fault.at, line_of(fault));
   for (const Order& order : plan.orders) lines.emplace_back(order.at, line_of(order));
-  for (const Command& command : plan.commands) lines.emplace_back(command.at, line_of(command));
+  for (const Command& command : plan.commands) {
+    lines.emplace_back(command.at, line_of(command, command.looked ? " press" : " command"));
+  }
+  for (const Command& step : plan.incidents) {
+    lines.emplace_back(step.at, line_of(step, " incident"));
+  }
   for (const PersonaStep& step : plan.personas) lines.emplace_back(step.at, line_of(step));
   std::stable_sort(lines.begin(), lines.end(),
                    [](const auto& a, const auto& b) { return a.first < b.first; });

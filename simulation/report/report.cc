@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "simulation/plan/incidents.h"
 #include "simulation/plan/personas.h"
 
 namespace simulation {
@@ -106,6 +107,9 @@ std::string story_of(const Plan& plan) {
   for (const Fault& fault : plan.faults) lines.emplace_back(fault.at, words_of(fault));
   for (const Order& order : plan.orders) lines.emplace_back(order.at, words_of(order));
   for (const PersonaStep& step : plan.personas) lines.emplace_back(step.at, words_of(step));
+  for (const Command& step : plan.incidents) {
+    lines.emplace_back(step.at, words_of_incident_step(step));
+  }
   lines.emplace_back(plan.options.length, "everything else is healed");
   std::stable_sort(lines.begin(), lines.end(),
                    [](const auto& a, const auto& b) { return a.first < b.first; });

@@ -37,6 +37,7 @@ class Shrinker {
       drop_nodes();
       thin([](Plan& plan) -> std::vector<Command>& { return plan.commands; });
       thin([](Plan& plan) -> std::vector<PersonaStep>& { return plan.personas; });
+      thin([](Plan& plan) -> std::vector<Command>& { return plan.incidents; });
       simplify();
     } while (size() < before && best_.tries < kTriesMax);
     return std::move(best_);
@@ -85,6 +86,7 @@ class Shrinker {
     std::erase_if(plan.faults, [&](const Fault& fault) { return fault.at > end; });
     std::erase_if(plan.orders, [&](const Order& order) { return order.at > end; });
     std::erase_if(plan.personas, [&](const PersonaStep& step) { return step.at > end; });
+    std::erase_if(plan.incidents, [&](const Command& step) { return step.at > end; });
     take(std::move(plan));
     end_sooner();
   }
@@ -167,9 +169,11 @@ class Shrinker {
         if (order.peers.empty() || !is_about_machine(order.kind)) return order.peers.empty();
         return static_cast<NodeIndex>(order.about.front() - 'a') >= nodes;
       });
-      for (Command& command : plan.commands) {
-        for (Delivery& delivery : command.attempts) delivery.node %= nodes;
-        for (Delivery& delivery : command.doubles) delivery.node %= nodes;
+      for (std::vector<Command>* commands : {&plan.commands, &plan.incidents}) {
+        for (Command& command : *commands) {
+          for (Delivery& delivery : command.attempts) delivery.node %= nodes;
+          for (Delivery& delivery : command.doubles) delivery.node %= nodes;
+        }
       }
       for (PersonaStep& step : plan.personas) step.node %= nodes;
       for (Fault& fault : plan.faults) {
@@ -194,6 +198,9 @@ class Shrinker {
     plan = best_.plan;
     plan.options.event_fault_percent = 0;
     take(std::move(plan));
+    plan = best_.plan;
+    for (Command& step : plan.incidents) step.doubles.clear();
+    take(std::move(plan));
     close_gaps();
     end_sooner();
   }
@@ -206,6 +213,7 @@ class Shrinker {
     for (const Fault& fault : plan.faults) moments.insert(fault.at);
     for (const Order& order : plan.orders) moments.insert(order.at);
     for (const PersonaStep& step : plan.personas) moments.insert(step.at);
+    for (const Command& step : plan.incidents) moments.insert(step.at);
     const auto earlier = [&](Time at) {
       Duration out{};
       Time before{};
@@ -220,6 +228,7 @@ class Shrinker {
     for (Fault& fault : plan.faults) fault.at = earlier(fault.at);
     for (Order& order : plan.orders) order.at = earlier(order.at);
     for (PersonaStep& step : plan.personas) step.at = earlier(step.at);
+    for (Command& step : plan.incidents) step.at = earlier(step.at);
     take(std::move(plan));
   }
 
@@ -229,6 +238,7 @@ class Shrinker {
     for (const Command& command : plan.commands) last = std::max(last, command.at);
     for (const Order& order : plan.orders) last = std::max(last, order.at);
     for (const PersonaStep& step : plan.personas) last = std::max(last, step.at);
+    for (const Command& step : plan.incidents) last = std::max(last, step.at);
     for (const Fault& fault : plan.faults) {
       if (fault.kind != FaultKind::kBroken) last = std::max(last, fault.at + fault.lasts);
     }

@@ -17,6 +17,7 @@
 #include "simulation/cluster/shared_secrets.h"
 #include "simulation/disk/journaled_disk.h"
 #include "simulation/disk/lmdb_disk.h"
+#include "simulation/incident/audit.h"
 #include "simulation/run/bounds.h"
 #include "simulation/run/diagram_watch.h"
 #include "simulation/run/liars.h"
@@ -35,8 +36,7 @@ class Runner {
         archive_(scheduler_, coverage_, verdict_),
         cluster_(plan.options, scheduler_, trace_, coverage_, storage_of(settings)),
         oracle_(plan_, coverage_, verdict_),
-        traffic_(plan_, cluster_, scheduler_, coverage_, oracle_,
-                 [this] { return nemesis_.calm() && operators_.calm(); }),
+        traffic_(plan_, cluster_, scheduler_, coverage_, oracle_, [this] { return calm(); }),
         nemesis_(plan.options, cluster_, scheduler_, coverage_,
                  [this](NodeIndex node) { on_loss(node); }),
         gatekeeper_(cluster_, scheduler_, coverage_, verdict_),
@@ -47,6 +47,9 @@ class Runner {
         personas_(plan, cluster_, scheduler_, coverage_),
         persona_audit_(personas_, cluster_, scheduler_, verdict_,
                        [this](Duration time) { pass(time); }),
+        incidents_(
+            plan, cluster_, scheduler_, [this] { return calm(); },
+            [this](const auto& request, auto second) { oracle_.sent(request, second); }),
         looks_(plan.options.seed, "looks") {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       archive_.add_node(cluster_.disk(node));
@@ -71,6 +74,7 @@ class Runner {
     nemesis_.schedule(plan_.faults);
     operators_.schedule();
     personas_.schedule();
+    incidents_.schedule();
     if (plan_.options.members > 0) gatekeeper_.schedule();
     for (Time at = kCheckEvery; at < plan_.options.length; at += kCheckEvery) {
       scheduler_.at(at, [this] { look(looks_.below(cluster_.size())); });
@@ -85,6 +89,7 @@ class Runner {
     for (const NodeIndex node : operators_.forced_out()) on_loss(node);
     if (good()) check_removed();
     if (good()) persona_audit_.run();
+    if (good()) check_incidents();
     if (good()) show_boards();
     if (good()) converge();
     if (good()) be_quiet();
@@ -145,6 +150,8 @@ class Runner {
 
   [[nodiscard]] bool good() const { return !verdict_.failure(); }
 
+  [[nodiscard]] bool calm() const { return nemesis_.calm() && operators_.calm(); }
+
   void fail(std::string kind, std::string property, std::string detail) {
     verdict_.fail({std::move(kind), std::move(property), std::move(detail), scheduler_.now()});
   }
@@ -200,6 +207,12 @@ class Runner {
       pass(kPoll);
     }
     converged_after_ = std::max(converged_after_, scheduler_.now() - begin);
+  }
+
+  void check_incidents() {
+    const auto wait = [this](Duration time) { pass(time); };
+    const auto failure = audit_incidents(incidents_, core(), wait, coverage_);
+    if (failure) fail(failure->kind, failure->property, failure->detail);
   }
 
   // Every channel soon shows what its document says, in one message.
@@ -340,7 +353,9 @@ class Runner {
     for (NodeIndex other = 0; other < cluster_.size(); ++other) {
       if (other != node && nemesis_.keeps(other)) others.push_back(readable(other, outline_of));
     }
-    oracle_.lost(readable(node, view_of), others);
+    const StoreView view = readable(node, view_of);
+    oracle_.lost(view, others);
+    incidents_.lost(view, others);
     personas_.lost(node, others);
   }
 
@@ -404,9 +419,8 @@ class Runner {
   }
 
   void check_bytes(NodeIndex node) {
-    const std::uint64_t most =
-        kBytesFixed + kBytesPerChange * (plan_.commands.size() + plan_.personas.size());
-    if (cluster_.disk(node).bytes() <= most) return;
+    const auto changes = plan_.commands.size() + plan_.personas.size() + plan_.incidents.size();
+    if (cluster_.disk(node).bytes() <= kBytesFixed + kBytesPerChange * changes) return;
     fail("bounds", "stores grow with what they hold",
          std::to_string(cluster_.disk(node).bytes()) + " octets on " + letter_of(node));
   }
@@ -463,6 +477,7 @@ class Runner {
   Liars liars_;
   PersonaWorkload personas_;
   PersonaAudit persona_audit_;
+  IncidentWorkload incidents_;
   Dice looks_;
   std::optional<DiagramWatch> watch_;
   Duration converged_after_{};

@@ -18,6 +18,8 @@ endfunction()
 
 # Only the full number of seeds reaches every coverage mark.
 muster_simulation(simulation.seeds 20 "500 --every-mark" --minutes 5)
+# Every command that changes an incident, delivered to several peers.
+muster_simulation(simulation.incident_seeds 4 100 --incidents 3 --minutes 3)
 # Real LMDB files, with frequent disk and power failures.
 muster_simulation(simulation.lmdb_seeds 4 20 --store lmdb --minutes 2 --faults
                   crash,power-loss,all-down,disk-error,disk-full,lying-disk,rollback,wipe)

@@ -31,8 +31,8 @@ const std::vector<std::string_view> kFolderOrder = {
     "node/cli/bench", "node",
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
-    "simulation/check", "simulation/run", "simulation/report", "simulation/cli",
-    "simulation/maelstrom",
+    "simulation/check", "simulation/incident", "simulation/run", "simulation/report",
+    "simulation/cli", "simulation/maelstrom",
 };
 // clang-format on
 

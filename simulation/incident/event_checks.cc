@@ -1,0 +1,194 @@
+#include "simulation/incident/event_checks.h"
+
+#include <algorithm>
+
+#include "simulation/check/task_paths.h"
+#include "simulation/plan/incidents.h"
+
+namespace simulation {
+namespace {
+
+using slack::incident::Activity;
+using slack::incident::EventType;
+
+// Returns the value that the events leave in each field, by path.
+std::map<std::string, std::string> replay_events(const std::vector<Activity>& activities) {
+  std::map<std::string, std::string> values;
+  for (const Activity& activity : activities) {
+    for (const slack::incident::Event& event : activity.events) {
+      if (const auto field = event.field()) values[field->path()] = event.after;
+      if (event.type == EventType::kTaskAdded) values["t/" + event.task + "/text"] = event.after;
+      if (event.type == EventType::kConflictSettled) values[event.subject] = event.after;
+    }
+  }
+  return values;
+}
+
+class EventChecker {
+ public:
+  EventChecker(const IncidentEvidence& evidence, Coverage& coverage)
+      : evidence_(evidence), coverage_(coverage) {}
+
+  std::optional<Failure> run() {
+    for (const StoredIncident& incident : evidence_.incidents) {
+      for (const Activity& activity : incident.handlings) check_handling(incident, activity);
+      if (verdict_.failure()) return verdict_.failure();
+      check_history(incident);
+      check_creations(incident);
+      if (evidence_.lost_documents.contains(incident.key)) {
+        coverage_.reach(Mark::kIncidentDataLost);
+      } else if (incident.merged) {
+        coverage_.reach(Mark::kIncidentMerged);
+      } else {
+        check_order(incident);
+        check_replay(incident);
+      }
+    }
+    for (const auto& [id, request] : evidence_.requests) {
+      check_request(id, request);
+      check_channel(id, request);
+    }
+    return verdict_.failure();
+  }
+
+ private:
+  void fail(std::string property, std::string detail) {
+    verdict_.fail({"safety", std::move(property), std::move(detail)});
+  }
+
+  [[nodiscard]] std::string words(const crdt::RequestId& id) const {
+    const Command& step = evidence_.requests.at(id).step;
+    return to_text(step.at) + ' ' + words_of_incident_step(step);
+  }
+
+  void check_handling(const StoredIncident& incident, const Activity& activity) {
+    const auto request = evidence_.requests.find(activity.request);
+    if (request == evidence_.requests.end() || request->second.step.user != activity.actor) {
+      return fail("every event was requested", "by " + activity.actor + " in " + incident.key);
+    }
+    handlings_[activity.request].push_back(&activity);
+    const std::string_view allowed = verb_of_step(request->second.step).events;
+    for (const slack::incident::Event& event : activity.events) {
+      if (event.type == EventType::kPlaybookApplied) coverage_.reach(Mark::kPlaybookRun);
+      if (event.type == EventType::kMessagePinned) coverage_.reach(Mark::kMessagePinned);
+      // Any change can settle a conflict, and a change to the incident declares it.
+      if (event.type == EventType::kConflictSettled || event.type == EventType::kDeclared) continue;
+      if (allowed.empty() || allowed.find(name_of(event.type)) != std::string_view::npos) continue;
+      fail("a request causes the events of its verb",
+           words(activity.request) + " caused " + std::string(name_of(event.type)));
+    }
+  }
+
+  void check_history(const StoredIncident& incident) {
+    std::map<crdt::RequestId, std::size_t> counts;
+    for (const Activity& activity : incident.history) ++counts[activity.request];
+    for (const Activity& activity : incident.handlings) {
+      if (counts[activity.request] == 1) continue;
+      fail("each request appears once in the history",
+           words(activity.request) + " appears " + std::to_string(counts[activity.request]) +
+               " times");
+    }
+  }
+
+  // The text of every task and note is unique to one request, or to one playbook.
+  void check_creations(const StoredIncident& incident) {
+    std::map<std::string, std::string> ids;
+    for (const Activity& activity : incident.handlings) {
+      for (const slack::incident::Event& event : activity.events) {
+        const bool is_task = event.type == EventType::kTaskAdded;
+        if (!is_task && event.type != EventType::kNoteAdded) continue;
+        const std::string& id = is_task ? event.task : event.subject;
+        if (ids.try_emplace(event.after, id).first->second == id) continue;
+        fail("a request creates one task or note", '"' + event.after + "\" in " + incident.key);
+      }
+    }
+  }
+
+  void check_order(const StoredIncident& incident) {
+    std::set<crdt::RequestId> later;
+    for (const Activity& activity : incident.history) later.insert(activity.request);
+    for (const Activity& activity : incident.history) {
+      later.erase(activity.request);
+      const auto request = evidence_.requests.find(activity.request);
+      if (request == evidence_.requests.end()) continue;
+      for (const crdt::RequestId& predecessor : request->second.predecessors) {
+        if (!later.contains(predecessor)) continue;
+        fail("the history is in causal order",
+             words(activity.request) + " is listed before " + words(predecessor));
+      }
+    }
+  }
+
+  // A field in conflict has several values. The replay must end with one of them.
+  void check_replay(const StoredIncident& incident) {
+    const auto shown = replay_events(incident.history);
+    auto expected = replay_events(incident.handlings);
+    for (const crdt::Leaf& leaf : incident.document.leaves()) {
+      if (!slack::incident::FieldId::from_path(leaf.path) || expected.contains(leaf.path)) continue;
+      fail("replaying the events gives the stored fields",
+           "no event sets " + value_words(leaf.path, leaf.value, incident.key));
+    }
+    for (const auto& [path, value] : expected) {
+      const auto is_stored = [&, &at = path](const std::string& wanted) {
+        return std::ranges::count(incident.document.at(at), wanted, &crdt::Leaf::value) > 0;
+      };
+      if (shown.contains(path) && is_stored(shown.at(path))) continue;
+      // The history shows only the first of a request's concurrent handlings.
+      if (is_stored(value) && incident.handlings.size() > incident.history.size()) {
+        coverage_.reach(Mark::kReplayNeededSecondHandling);
+        continue;
+      }
+      fail("replaying the events gives the stored fields",
+           "the store lacks " + value_words(path, value, incident.key));
+    }
+  }
+
+  void check_request(const crdt::RequestId& id, const SentRequest& request) {
+    const std::vector<const Activity*>& handlings = handlings_[id];
+    if (handlings.empty() && request.acknowledged && !evidence_.lost_requests.contains(id)) {
+      fail("an acknowledged request has events", words(id));
+    }
+    if (handlings.size() > request.fresh_deliveries) {
+      fail("a peer that knows a request does not apply it again", words(id));
+    }
+    if (handlings.empty()) return;
+    coverage_.reach(Mark::kIncidentChanged);
+    if (request.step.text.starts_with("@app ")) coverage_.reach(Mark::kChangedByMention);
+    if (request.step.text.starts_with("press")) coverage_.reach(Mark::kChangedByButton);
+    if (handlings.size() > 1) coverage_.reach(Mark::kIncidentHandledTwice);
+    std::set<crdt::RequestId> undone;
+    for (const Activity* activity : handlings) undone.insert(activity->undoes);
+    if (undone.size() > 1) coverage_.reach(Mark::kUndoRevertedTwo);
+    if (!undone.contains({})) coverage_.reach(Mark::kChangeUndone);
+  }
+
+  void check_channel(const crdt::RequestId& id, const SentRequest& request) {
+    if (request.step.text.find("declare --") == std::string::npos) return;
+    // The channel's name contains the title, and the title contains the step's key.
+    const std::string key = "-k" + std::to_string(request.step.trigger) + "x-";
+    const auto count = std::ranges::count_if(evidence_.created, [&](const CreatedChannel& channel) {
+      return channel.name.find(key) != std::string::npos;
+    });
+    if (count == 1) return coverage_.reach(Mark::kChannelCreated);
+    if (count > 1) return fail("a declaration creates one channel", words(id) + " created several");
+    const std::string document = slack::incident::ChannelId::placeholder("T1", id).incident_key();
+    if (handlings_[id].empty() || evidence_.lost_documents.contains(document)) return;
+    if (evidence_.was_refused("conversations.create", "")) {
+      return coverage_.reach(Mark::kChannelRefused);
+    }
+    fail("a declaration creates one channel", words(id) + " created none");
+  }
+
+  const IncidentEvidence& evidence_;
+  Coverage& coverage_;
+  Verdict verdict_;
+  std::map<crdt::RequestId, std::vector<const Activity*>> handlings_;
+};
+
+}  // namespace
+
+std::optional<Failure> check_incident_events(const IncidentEvidence& evidence, Coverage& coverage) {
+  return EventChecker(evidence, coverage).run();
+}
+
+}  // namespace simulation

@@ -1,0 +1,91 @@
+// What the checkers of the incident workload look at: one peer's store, the fake Slack, and what
+// the workload observed during the run.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "crdt/document/document.h"
+#include "node/core/store.h"
+#include "simulation/plan/plan.h"
+#include "slack/fake/channels/channels.h"
+#include "slack/incident/model/history.h"
+
+namespace simulation {
+
+struct SentRequest {
+  Command step;
+  bool acknowledged = false;  // A response promised that it changed something.
+  // Deliveries to a peer that did not have the request's idempotency marker.
+  std::size_t fresh_deliveries = 0;
+  std::set<crdt::RequestId> predecessors{};  // Each of those peers had already applied these.
+};
+
+struct StoredIncident {
+  std::string key;
+  std::string channel;  // Empty if it has none.
+  bool merged = false;  // It is the source or the target of a merge.
+  crdt::Document document;
+  crdt::Document notices;
+  std::vector<slack::incident::Activity> handlings;  // One for each record, in causal order.
+  slack::incident::History history;                  // As users see it.
+};
+
+// One call of chat.postMessage for a notice or a reminder.
+struct NoticePost {
+  std::string id;  // In the message's metadata.
+  std::string to;  // A channel or a user.
+  Time sent{};
+  bool calm = false;  // No fault was active or recent.
+  // The rest is from the sender's store, and is empty if that was unreadable.
+  std::string document{};
+  std::vector<std::uint64_t> notices{};
+  crdt::Dot intent{};
+  crdt::VersionVector known{};
+};
+
+// A call that an injected fault refused with an error code.
+struct RefusedCall {
+  std::string method;
+  std::string to;  // A channel or a user, if the call names one.
+  Time sent{};
+};
+
+struct CreatedChannel {
+  std::string id;
+  std::string name;
+};
+
+struct IncidentEvidence {
+  std::map<crdt::RequestId, SentRequest> requests;
+  std::vector<NoticePost> posts;  // In the order of sending.
+  std::vector<RefusedCall> refusals;
+  std::vector<CreatedChannel> created;
+  std::set<std::string> private_channels;
+  // A destroyed store held the only copy of a change to these documents, or of these requests.
+  std::set<std::string> lost_documents;
+  std::set<crdt::RequestId> lost_requests;
+
+  std::vector<StoredIncident> incidents;
+  // What Slack shows, by channel, and by user for DMs.
+  std::map<std::string, std::vector<slack::fake::ChannelMessage>> messages;
+
+  // Whether a call of `method` was refused in this period. An empty `to` matches any call.
+  [[nodiscard]] bool was_refused(std::string_view method, std::string_view to, Time from = {},
+                                 Time until = Time::max()) const;
+};
+
+// Returns nothing if the store cannot be read. REQUIRES no open transaction.
+[[nodiscard]] std::optional<crdt::Document> stored_document(node::Store& store,
+                                                            const std::string& key);
+// REQUIRES no open transaction.
+[[nodiscard]] StoredIncident stored_incident(node::Store& store, const std::string& key);
+
+// "notice/T1/C1" for "channel/T1/C1".
+[[nodiscard]] std::string notice_key_of(const std::string& incident_key);
+
+}  // namespace simulation

@@ -1,0 +1,215 @@
+#include "simulation/incident/message_checks.h"
+
+#include <algorithm>
+#include <array>
+
+#include "simulation/check/boards.h"
+#include "simulation/incident/notice_tally.h"
+#include "simulation/plan/incidents.h"
+#include "slack/incident/model/incident.h"
+#include "slack/incident/model/messages.h"
+#include "slack/incident/model/tasks.h"
+#include "slack/text/ascii.h"
+
+namespace simulation {
+namespace {
+
+constexpr std::array kNoticeKindNames{"channel notices", "assignment DMs", "replacement DMs",
+                                      "conflict DMs"};
+constexpr std::array kNoticeKindMarks{Mark::kChannelNoticeSeen, Mark::kAssigneeNotified,
+                                      Mark::kReplacementReported, Mark::kConflictReported};
+
+class MessageChecker {
+ public:
+  MessageChecker(const IncidentEvidence& evidence, Coverage& coverage)
+      : evidence_(evidence), coverage_(coverage) {}
+
+  std::optional<Failure> run() {
+    check_duplicates();
+    for (const StoredIncident& stored : evidence_.incidents) {
+      const auto incident = slack::incident::read_incident(
+          stored.document, *slack::incident::ChannelId::from_key(stored.key));
+      if (stored.channel.empty() || incident.merged_into || stored.document.empty()) continue;
+      if (may_be_split(stored)) continue;
+      check_summary(stored, incident);
+      if (stored.merged || evidence_.lost_documents.contains(stored.key)) continue;
+      check_notices(stored);
+      if (incident.open()) check_reminders(stored, incident);
+    }
+    return verdict_.failure();
+  }
+
+ private:
+  void fail(std::string kind, std::string property, std::string detail) {
+    verdict_.fail({std::move(kind), std::move(property), std::move(detail)});
+  }
+
+  // After a loss, a created channel can show the messages of an incident that it is not linked to.
+  [[nodiscard]] bool may_be_split(const StoredIncident& stored) const {
+    const auto is_lost = [&](const std::string& key) {
+      return evidence_.lost_documents.contains(key);
+    };
+    const auto has_lost_data = [&](const StoredIncident& other) {
+      return other.key != stored.key && is_lost(other.key) &&
+             (other.channel == stored.channel || other.channel.empty());
+    };
+    return stored.channel.starts_with("CNEW") &&
+           (is_lost("link/" + stored.channel) ||
+            std::ranges::any_of(evidence_.incidents, has_lost_data));
+  }
+
+  [[nodiscard]] bool is_shown(const NoticePost& post) const {
+    const auto messages = evidence_.messages.find(post.to);
+    return messages != evidence_.messages.end() &&
+           std::ranges::any_of(messages->second, [&](const slack::fake::ChannelMessage& message) {
+             return post_id(message.metadata) == post.id;
+           });
+  }
+
+  [[nodiscard]] bool was_search_refused(const std::string& to, Time from = {},
+                                        Time until = Time::max()) const {
+    return evidence_.was_refused("conversations.history", to, from, until) ||
+           evidence_.was_refused("conversations.open", to, from, until);
+  }
+
+  void check_duplicates() {
+    std::map<std::pair<std::string, std::uint64_t>, std::vector<const NoticePost*>> carriers;
+    for (const NoticePost& post : evidence_.posts) {
+      if (!is_shown(post)) continue;
+      if (post.notices.empty()) duplicated_.insert(post.to);  // It cannot be compared.
+      std::set<const NoticePost*> originals;
+      for (const std::uint64_t notice : post.notices) {
+        auto& earlier = carriers[{post.document, notice}];
+        originals.insert(earlier.begin(), earlier.end());
+        earlier.push_back(&post);
+      }
+      // The addresses are in one vector, so the order is deterministic.
+      for (const NoticePost* original : originals) check_duplicate(*original, post);
+    }
+  }
+
+  void check_duplicate(const NoticePost& first, const NoticePost& second) {
+    duplicated_.insert(second.to);
+    if (!second.known.covers(first.intent) && !(first.calm && second.calm)) {
+      const bool reminder = second.id.starts_with("reminder-");
+      return coverage_.reach(reminder ? Mark::kReminderFromTwoOwners : Mark::kNoticeFromTwoOwners);
+    }
+    if (was_search_refused(second.to, first.sent, second.sent)) {
+      return coverage_.reach(Mark::kRepostedWithoutSearch);
+    }
+    fail("safety", "a notice is posted once",
+         first.id + " at " + to_text(first.sent) + " and " + second.id + " at " +
+             to_text(second.sent) + " to " + second.to);
+  }
+
+  [[nodiscard]] bool is_abridged(const std::string& to, std::string_view kind) const {
+    return std::ranges::any_of(lines_shown(evidence_, to, kind), [](const ShownLine& line) {
+      return line.text.starts_with("… and ");
+    });
+  }
+
+  void check_notices(const StoredIncident& stored) {
+    for (const auto& [key, count] : tally_notices(evidence_, stored)) {
+      const auto kind = static_cast<std::size_t>(key.kind);
+      coverage_.add(kNoticeKindMarks.at(kind), count.seen);
+      const std::string detail = key.to + " has " + std::to_string(count.seen) + ' ' +
+                                 kNoticeKindNames.at(kind) + " about " + key.channel + ' ' +
+                                 key.actor + " instead of ";
+      if (count.seen > count.most && !duplicated_.contains(key.to)) {
+        fail("safety", "no notice is shown too often", detail + std::to_string(count.most));
+      }
+      if (count.seen >= count.least || is_abridged(key.to, "notice-")) continue;
+      if (key.kind != NoticeKind::kChange && evidence_.was_refused("chat.postMessage", key.to)) {
+        coverage_.reach(Mark::kDirectMessageRefused);
+        continue;
+      }
+      fail("liveness", "every notice is delivered", detail + std::to_string(count.least));
+    }
+  }
+
+  // A peer that finds another's reminder in the channel records a delivery without posting.
+  static bool has_yielded_reminder(const StoredIncident& stored) {
+    return std::ranges::any_of(stored.notices.leaves(), [](const crdt::Leaf& leaf) {
+      return leaf.path.starts_with("sent/") && !has_text(leaf.path, "-");
+    });
+  }
+
+  void check_reminders(const StoredIncident& stored, const slack::incident::Incident& incident) {
+    const std::vector<ShownLine> lines = lines_shown(evidence_, stored.channel, "reminder-");
+    const auto expect = [&](const std::string& text, crdt::WallTime since) {
+      const bool found = std::ranges::any_of(lines, [&](const ShownLine& line) {
+        return has_text(line.text, text) && slack::incident::time_of_ts(line.ts) >= since;
+      });
+      if (found) return coverage_.reach(Mark::kReminderSeen);
+      if (is_abridged(stored.channel, "reminder-")) return;
+      if (has_yielded_reminder(stored)) return coverage_.reach(Mark::kReminderYielded);
+      fail("liveness", "every reminder is delivered", '"' + text + "\" in " + stored.channel);
+    };
+    if (incident.lead.value().empty()) expect("has no lead", incident.lead.time());
+    expect("no status update", incident.update.time());
+    const slack::incident::TaskList list = slack::incident::read_tasks(stored.document);
+    for (const slack::incident::Task& task : list.tasks) {
+      if (!task.open(slack::incident::StatusSet::standard())) continue;
+      expect(task.text.in_conflict() ? "No change for" : "* " + task.markup(), task.last_changed);
+    }
+  }
+
+  static bool is_current_summary(const std::string& blocks,
+                                 const slack::incident::Incident& incident) {
+    const std::string lead(incident.lead.value());
+    const std::string severity(incident.severity.value());
+    return has_text(blocks, incident.title.value().empty() ? "Untitled" : incident.title.value()) &&
+           has_text(blocks, lead.empty() ? "No lead" : "Lead: <@" + lead + '>') &&
+           (severity.empty() ? !has_text(blocks, "SEV") : has_text(blocks, "SEV" + severity)) &&
+           has_text(slack::to_lower(blocks), incident.phase_name()) &&
+           has_text(blocks, incident.update.value());
+  }
+
+  void check_summary(const StoredIncident& stored, const slack::incident::Incident& incident) {
+    const std::string announcements(kAnnouncementsChannel);
+    std::vector<std::string> summaries;
+    for (const slack::fake::ChannelMessage& message : evidence_.messages.at(announcements)) {
+      if (has_text(message.blocks, "<#" + stored.channel + '>'))
+        summaries.push_back(message.blocks);
+    }
+    const std::string count = stored.channel + " has " + std::to_string(summaries.size());
+    if (evidence_.private_channels.contains(stored.channel)) {
+      if (!summaries.empty()) fail("safety", "a private incident has no summary", count);
+      if (incident.declared) coverage_.reach(Mark::kPrivateIncidentChecked);
+      return;
+    }
+    const std::size_t wanted = incident.declared ? 1 : 0;
+    // The cluster cannot delete a summary of which it has no record.
+    const bool orphans = evidence_.lost_documents.contains(notice_key_of(stored.key)) ||
+                         was_search_refused(announcements);
+    if (summaries.size() > wanted && orphans) {
+      coverage_.reach(Mark::kSummaryOrphaned);
+    } else if (summaries.size() != wanted) {
+      fail("liveness", "a public incident has one summary", count);
+    }
+    if (wanted == 0 || summaries.empty()) return;
+    const auto is_current = [&](const auto& blocks) {
+      return is_current_summary(blocks, incident);
+    };
+    if (std::ranges::any_of(summaries, is_current)) return coverage_.reach(Mark::kSummaryChecked);
+    // The record of the last update was lost, so no peer can know what Slack shows.
+    if (evidence_.lost_documents.contains(notice_key_of(stored.key))) {
+      return coverage_.reach(Mark::kSummaryOrphaned);
+    }
+    fail("liveness", "a summary is current", stored.channel + " shows " + summaries.front());
+  }
+
+  const IncidentEvidence& evidence_;
+  Coverage& coverage_;
+  Verdict verdict_;
+  std::set<std::string> duplicated_;  // The channels and users that got an excused duplicate.
+};
+
+}  // namespace
+
+std::optional<Failure> check_incident_messages(const IncidentEvidence& evidence,
+                                               Coverage& coverage) {
+  return MessageChecker(evidence, coverage).run();
+}
+
+}  // namespace simulation

@@ -1,0 +1,123 @@
+#include "simulation/incident/notice_tally.h"
+
+#include <algorithm>
+#include <limits>
+#include <nlohmann/json.hpp>
+#include <sstream>
+
+#include "simulation/check/boards.h"
+#include "simulation/plan/incidents.h"
+#include "slack/text/json_reader.h"
+
+namespace simulation {
+namespace {
+
+using NoticeCounts = std::map<NoticeKey, std::size_t>;
+
+bool is_told_to_channel(std::string_view event) {
+  if (event == "incident.declared_elsewhere") return false;
+  return event.starts_with("incident.") || event.starts_with("update.") ||
+         event == "task.finished" || event == "task.reopened" || event == "playbook.applied";
+}
+
+NoticeCounts notices_for(const slack::incident::Activity& activity, const std::string& channel) {
+  NoticeCounts counts;
+  for (const slack::incident::Event& event : activity.events) {
+    const std::string_view name = name_of(event.type);
+    if (is_told_to_channel(name)) {
+      counts[{NoticeKind::kChange, channel, channel, activity.actor}] = 1;
+    }
+    const bool is_role = name == "incident.lead_changed" || name == "incident.role_changed";
+    const std::string appointee = name == "task.assigned" ? event.subject
+                                  : is_role               ? event.after
+                                                          : "";
+    if (!appointee.empty() && appointee != activity.actor) {
+      ++counts[{NoticeKind::kAppointment, appointee, channel, activity.actor}];
+    }
+    if (!event.displaced.empty() && event.field()) {
+      ++counts[{NoticeKind::kReplacement, event.displaced, channel}];
+    }
+  }
+  return counts;
+}
+
+// A request that several peers handled is reported with the events of any one of them.
+void expect_activities(const StoredIncident& incident, std::map<NoticeKey, NoticeCount>& tally) {
+  std::map<crdt::RequestId, std::vector<NoticeCounts>> requests;
+  for (const slack::incident::Activity& activity : incident.handlings) {
+    requests[activity.request].push_back(notices_for(activity, incident.channel));
+  }
+  for (auto& [request, handlings] : requests) {
+    std::set<NoticeKey> keys;
+    for (const NoticeCounts& counts : handlings) {
+      for (const auto& [key, count] : counts) keys.insert(key);
+    }
+    for (const NoticeKey& key : keys) {
+      std::vector<std::size_t> counts;
+      for (NoticeCounts& handling : handlings) counts.push_back(handling[key]);
+      tally[key].least += std::ranges::min(counts);
+      tally[key].most += std::ranges::max(counts);
+    }
+  }
+}
+
+std::string first_mention_in(const std::string& line) {
+  const std::size_t at = line.find("<@");
+  return at == std::string::npos ? "" : line.substr(at + 2, line.find('>', at) - at - 2);
+}
+
+void count_direct_messages(const IncidentEvidence& evidence, const std::string& user,
+                           const std::string& channel, std::map<NoticeKey, NoticeCount>& tally) {
+  const std::string where = " in <#" + channel + '>';
+  for (const ShownLine& line : lines_shown(evidence, user, "notice-")) {
+    if (!has_text(line.text, where)) continue;
+    if (has_text(line.text, " assigned you task ") || has_text(line.text, " gave you the ")) {
+      ++tally[{NoticeKind::kAppointment, user, channel, first_mention_in(line.text)}].seen;
+    } else if (has_text(line.text, " right after. ")) {
+      ++tally[{NoticeKind::kReplacement, user, channel}].seen;
+    } else if (has_text(line.text, " without seeing that. ")) {
+      ++tally[{NoticeKind::kConflict, user, channel}].seen;
+    }
+  }
+  // The store has no trace of conflicts that were settled.
+  tally[{NoticeKind::kConflict, user, channel}].most = std::numeric_limits<std::size_t>::max();
+}
+
+}  // namespace
+
+std::map<NoticeKey, NoticeCount> tally_notices(const IncidentEvidence& evidence,
+                                               const StoredIncident& incident) {
+  const std::string& channel = incident.channel;
+  std::map<NoticeKey, NoticeCount> tally;
+  expect_activities(incident, tally);
+  for (const auto& conflict : slack::incident::find_conflicts(incident.document)) {
+    for (const crdt::Leaf* rival : conflict.field.rivals) {
+      ++tally[{NoticeKind::kConflict, rival->stamp.author, channel}].least;
+    }
+  }
+  for (const ShownLine& line : lines_shown(evidence, channel, "notice-")) {
+    const std::string actor = first_mention_in(line.text);
+    if (!actor.empty()) ++tally[{NoticeKind::kChange, channel, channel, actor}].seen;
+  }
+  for (std::uint64_t i = 0; i < kResponders; ++i) {
+    count_direct_messages(evidence, responder(i), channel, tally);
+  }
+  return tally;
+}
+
+std::vector<ShownLine> lines_shown(const IncidentEvidence& evidence, const std::string& to,
+                                   std::string_view kind) {
+  std::vector<ShownLine> lines;
+  const auto messages = evidence.messages.find(to);
+  if (messages == evidence.messages.end()) return lines;
+  for (const slack::fake::ChannelMessage& message : messages->second) {
+    if (!post_id(message.metadata).starts_with(kind)) continue;
+    for (const nlohmann::json& block : nlohmann::json::parse(message.blocks)) {
+      std::istringstream text(slack::string_at(slack::child(block, "text"), "text"));
+      for (std::string line; std::getline(text, line);) lines.push_back({line, message.ts});
+    }
+  }
+  return lines;
+}
+
+}  // namespace simulation

@@ -1,0 +1,188 @@
+#include "simulation/plan/incidents.h"
+
+#include <algorithm>
+#include <map>
+
+#include "simulation/core/dice.h"
+#include "slack/fake/workspace.h"
+
+namespace simulation {
+namespace {
+
+constexpr Duration kIncidentStepEvery = 2s;
+constexpr Duration kIncidentStepsBegin = 2s;   // After the settings have been stored.
+constexpr std::uint64_t kCreatedChannels = 2;  // The first ones that the app creates get steps.
+
+constexpr std::string_view kTaskUpdates =
+    "task.edited task.status_changed task.reopened task.assigned task.unassigned";
+constexpr std::string_view kDeclaration =
+    "incident.renamed incident.severity_changed incident.lead_changed playbook.applied task.added "
+    "task.assigned task.restored";
+constexpr std::string_view kPhaseChanges = "incident.phase_changed incident.reopened update.posted";
+
+constexpr IncidentVerb kIncidentVerbs[] = {
+    {"{task} !red {user}", kTaskUpdates, 3},
+    {"{task} !green", kTaskUpdates, 3},
+    {"{task} -{user}", kTaskUpdates},
+    {"{task}: text {key}", kTaskUpdates, 2},
+    {"add job {key} {user}", "task.added task.assigned", 4},
+    {"add first {key}\\nsecond {key}", "task.added"},
+    {"done {task}", "task.finished task.status_changed", 2},
+    {"cancel {task}", "task.finished task.status_changed"},
+    {"reopen {task}", "task.reopened task.status_changed", 2},
+    {"take {task}", "task.assigned"},
+    {"drop {task}", "task.unassigned"},
+    {"assign {task} {user}\\ntop {task}", "task.assigned task.moved"},
+    {"remove {task}", "task.removed"},
+    {"restore {task}", "task.restored", 2},
+    {"top {task}", "task.moved"},
+    {"note seen {key}", "note.added"},
+    {"note {task} seen {key}", "note.added"},
+    {"undo", "", 3},
+    {"declare Outage {key} sev 3", kDeclaration, 2},
+    {"declare --new Outage {key} sev 1 {user}", kDeclaration},
+    {"declare --private Outage {key}", kDeclaration},
+    {"title: Outage {key}", "incident.renamed", 2},
+    {"sev 1", kDeclaration},
+    {"sev 2", "incident.severity_changed"},
+    {"lead {user}", "incident.lead_changed", 2},
+    {"lead none", "incident.lead_changed"},
+    {"role comms {user}", "incident.role_changed"},
+    {"status identified", kPhaseChanges},
+    {"status monitoring news {key}", kPhaseChanges},
+    {"update: news {key}", "update.posted", 2},
+    {"resolve", "incident.resolved followup.created"},
+    {"reopen", "incident.reopened"},
+    {"snooze 1m", "reminders.snoozed"},
+    {"playbook rollback", "playbook.applied task.added task.assigned task.restored"},
+    {"press Undo", "", 2},
+    {"press Undo it", ""},
+    {"press Redo", ""},
+    {"press Done", "task.finished task.status_changed"},
+    {"press Take the lead", "incident.lead_changed"},
+    {"press-dm Use mine", ""},
+    {"press-dm Drop", "task.unassigned"},
+    {"pin {task}", "message.pinned", 2},
+    {"unpin {task}", "message.unpinned"},
+};
+
+class Responders {
+ public:
+  explicit Responders(const Options& options) : options_(options) {
+    for (const IncidentVerb& verb : kIncidentVerbs) verbs_.insert(verbs_.end(), verb.weight, &verb);
+  }
+
+  std::vector<Command> draw() {
+    for (Time at = kIncidentStepsBegin; at < options_.length;
+         at += dice_.exponential(kIncidentStepEvery)) {
+      const std::string channel = dice_.chance(1, 6)
+                                      ? "CNEW" + std::to_string(1 + dice_.below(kCreatedChannels))
+                                      : incident_channel(dice_.below(options_.incidents));
+      const IncidentVerb& verb = *dice_.pick(verbs_);
+      const std::uint64_t task = 1 + dice_.below(std::clamp<std::uint64_t>(added_[channel], 1, 4));
+      add(at, channel, verb, task);
+      // A second user changes the same thing at almost the same time.
+      if (dice_.chance(1, 6)) add(at += dice_.between(0ms, 20ms), channel, verb, task);
+    }
+    std::erase_if(steps_, [&](const Command& step) { return step.at >= options_.length; });
+    return std::move(steps_);
+  }
+
+ private:
+  void add(Time at, const std::string& channel, const IncidentVerb& verb, std::uint64_t task) {
+    Command step{at, steps_.size() + 1, responder(dice_.below(kResponders)), channel};
+    step.text = verb.pattern;
+    fill(step.text, "{key}", 'k' + std::to_string(step.trigger) + 'x');
+    fill(step.text, "{task}", std::to_string(task));
+    fill(step.text, "{user}", "<@" + responder(dice_.below(kResponders)) + '>');
+    if (step.text.starts_with("add ")) ++added_[channel];
+    const bool typed = !step.text.starts_with("press") && !verb.prefix().ends_with("pin ");
+    if (typed) step.text.insert(0, dice_.chance(1, 4) ? "@app " : "/ir ");
+    NodeIndex node = dice_.below(options_.nodes);
+    for (std::size_t i = 0; i < slack::fake::kAttemptsMax; ++i) {
+      step.attempts.push_back({0us, (node + i) % options_.nodes, i > 0 && resigned()});
+    }
+    for (std::uint64_t left = dice_.between(1, 2); left > 0; --left) {
+      node = (node + 1) % options_.nodes;
+      const Duration longest = dice_.pick(std::vector<Duration>{10ms, 2s, 2s, 90s});
+      const Duration after = std::min(dice_.between(0us, longest), options_.length - at);
+      step.doubles.push_back({std::max(after, 0us), node, resigned()});
+    }
+    steps_.push_back(std::move(step));
+  }
+
+  static void fill(std::string& text, std::string_view placeholder, const std::string& value) {
+    for (auto at = text.find(placeholder); at != std::string::npos; at = text.find(placeholder)) {
+      text.replace(at, placeholder.size(), value);
+    }
+  }
+
+  bool resigned() { return dice_.chance(options_.resigned_percent, 100); }
+
+  const Options& options_;
+  Dice dice_{options_.seed, "incident steps"};
+  std::vector<const IncidentVerb*> verbs_;  // Each as often as its weight says.
+  std::map<std::string, std::uint64_t> added_;
+  std::vector<Command> steps_;
+};
+
+}  // namespace
+
+bool suits_incidents(FaultKind kind) {
+  return kind != FaultKind::kBroken && kind != FaultKind::kPutBack &&
+         kind != FaultKind::kFlipStored && kind != FaultKind::kFarClock;
+}
+
+void add_incidents_by_chance(Options& options) {
+  const bool suitable = std::ranges::all_of(options.faults, suits_incidents);
+  if (!suitable || options.slack_calls == 0 || options.keep > 0us) return;
+  options.incidents = Dice(options.seed, "incidents").between(2, 4);
+}
+
+void focus_on_incidents(Options& options) {
+  std::erase_if(options.faults, [](FaultKind kind) { return !suits_incidents(kind); });
+  options.slack_calls = 1;
+  options.keep = 0us;
+  options.command_every = 10s;
+}
+
+std::vector<Command> draw_incident_steps(const Options& options) {
+  return options.incidents == 0 ? std::vector<Command>() : Responders(options).draw();
+}
+
+std::span<const IncidentVerb> incident_verbs() { return kIncidentVerbs; }
+
+const IncidentVerb& verb_of_step(const Command& step) {
+  std::string_view text = step.text;
+  if (text.starts_with("/ir ") || text.starts_with("@app ")) text.remove_prefix(text.find(' ') + 1);
+  // Several verbs can share a prefix. The first of them allows the events of all.
+  const IncidentVerb* best = &kIncidentVerbs[0];
+  for (const IncidentVerb& verb : kIncidentVerbs) {
+    const bool longer = verb.prefix().size() > best->prefix().size();
+    if (longer && text.starts_with(verb.prefix())) best = &verb;
+  }
+  static constexpr IncidentVerb kHandwritten{};
+  const bool numbered = !text.empty() && text.front() >= '1' && text.front() <= '9';
+  return best->prefix().empty() && !numbered ? kHandwritten : *best;
+}
+
+std::string responder(std::uint64_t index) { return "UI" + std::to_string(index + 1); }
+
+std::string incident_channel(std::uint64_t index) { return "CI" + std::to_string(index + 1); }
+
+bool is_of_incident_workload(std::string_view name) {
+  name.remove_prefix(name.rfind('/') + 1);  // Removes nothing if there is no slash.
+  return name.starts_with("CI") || name.starts_with("CNEW") || name.starts_with("new");
+}
+
+std::string words_of_incident_step(const Command& step) {
+  std::string text = step.user + " in " + step.channel + ": \"" + step.text + "\", sent to ";
+  text += letter_of(step.attempts.front().node);
+  for (const Delivery& again : step.doubles) {
+    text.append(" and after ").append(to_text(again.after)).append(" to ");
+    text += letter_of(again.node);
+  }
+  return text;
+}
+
+}  // namespace simulation

@@ -1,0 +1,269 @@
+// Each checker accepts the evidence of a real run, and fails when that evidence is altered.
+#include "simulation/incident/audit.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "simulation/check/boards.h"
+#include "simulation/incident/event_checks.h"
+#include "simulation/incident/message_checks.h"
+#include "simulation/incident/notice_tally.h"
+#include "simulation/plan/incidents.h"
+#include "simulation/run/run.h"
+
+namespace {
+
+using namespace simulation;
+using slack::fake::ChannelMessage;
+
+struct PlayedIncidents {
+  IncidentEvidence evidence;
+  std::optional<Failure> failure;
+};
+
+// `prepare` can schedule faults.
+PlayedIncidents play_incidents(const std::string& text,
+                               const std::function<void(Cluster&, Scheduler&)>& prepare = {}) {
+  const Plan plan = parse_plan(text).value();
+  Scheduler scheduler;
+  Trace trace;
+  Coverage coverage;
+  Cluster cluster(plan.options, scheduler, trace, coverage);
+  IncidentWorkload workload(
+      plan, cluster, scheduler, [] { return true; }, [](const auto&, auto) {});
+  const auto pass = [&](Duration time) {
+    const Time until = scheduler.now() + time;
+    while (scheduler.step(until)) continue;
+  };
+  if (prepare) prepare(cluster, scheduler);
+  workload.schedule();
+  pass(plan.options.length);
+  auto failure = audit_incidents(workload, {0, 1}, pass, coverage);
+  return {workload.evidence(0), std::move(failure)};
+}
+
+const PlayedIncidents& sample_incidents() {
+  static const PlayedIncidents kPlayed = play_incidents(R"(
+options nodes=2 incidents=2 length_us=30000000
+0:05.000000 incident user=UI1 channel=CI1 to=a doubles=b@0:01.000000 text=/ir declare Outage k1x
+0:07.000000 incident user=UI1 channel=CI1 to=b text=/ir add job k2x <@UI2>
+0:09.000000 incident user=UI1 channel=CI1 to=a text=@app note seen k3x
+0:11.000000 incident user=UI3 channel=CI1 to=a text=/ir 1 !red
+0:11.000000 incident user=UI4 channel=CI1 to=b text=/ir 1 !green
+0:13.000000 incident user=UI1 channel=CI2 to=a text=/ir declare Outage k6x
+0:15.000000 incident user=UI1 channel=CI1 to=a text=/ir declare --new Outage k7x
+)");
+  return kPlayed;
+}
+
+class IncidentChecks : public testing::Test {
+ protected:
+  [[nodiscard]] std::string violated() const {
+    Coverage coverage;
+    auto failure = check_incident_events(evidence, coverage);
+    if (!failure) failure = check_incident_messages(evidence, coverage);
+    return failure.value_or(Failure{}).property;
+  }
+
+  StoredIncident& incident() {
+    return *std::ranges::find(evidence.incidents, "CI1", &StoredIncident::channel);
+  }
+
+  SentRequest& request(std::size_t index) {
+    return evidence.requests.at(incident().history.at(index).request);
+  }
+
+  void erase_messages(const std::string& to, std::string_view text) {
+    const auto erased = std::erase_if(evidence.messages.at(to), [&](const ChannelMessage& message) {
+      return has_text(message.blocks, text);
+    });
+    ASSERT_GT(erased, 0U) << text;
+  }
+
+  // Shows the first message to `to` again. Returns the new post.
+  NoticePost& post_again(const std::string& to) {
+    NoticePost post = *std::ranges::find(evidence.posts, to, &NoticePost::to);
+    std::vector<ChannelMessage>& messages = evidence.messages.at(to);
+    ChannelMessage message = *std::ranges::find(
+        messages, post.id, [](const ChannelMessage& one) { return post_id(one.metadata); });
+    post.id = "notice-again";
+    message.metadata = R"({"id":"notice-again"})";
+    messages.push_back(message);
+    return evidence.posts.emplace_back(post);
+  }
+
+  std::vector<ChannelMessage>& summaries() {
+    return evidence.messages.at(std::string(kAnnouncementsChannel));
+  }
+
+  IncidentEvidence evidence = sample_incidents().evidence;
+};
+
+TEST_F(IncidentChecks, AcceptARunWithoutFaults) {
+  EXPECT_EQ(sample_incidents().failure.value_or(Failure{}).detail, "");
+  EXPECT_EQ(incident().history.size(), 5U);
+  EXPECT_EQ(request(0).fresh_deliveries, 1U);
+}
+
+TEST_F(IncidentChecks, FindAnEventThatNobodyRequested) {
+  incident().handlings[0].actor = "UI2";
+  EXPECT_EQ(violated(), "every event was requested");
+}
+
+TEST_F(IncidentChecks, FindAnEventOfAnotherVerb) {
+  request(1).step.text = "/ir done 1";
+  EXPECT_EQ(violated(), "a request causes the events of its verb");
+}
+
+TEST_F(IncidentChecks, FindARequestListedTwice) {
+  incident().history.push_back(incident().history.back());
+  EXPECT_EQ(violated(), "each request appears once in the history");
+}
+
+TEST_F(IncidentChecks, FindARequestAppliedAgain) {
+  incident().handlings.push_back(incident().handlings[2]);
+  EXPECT_EQ(violated(), "a peer that knows a request does not apply it again");
+}
+
+TEST_F(IncidentChecks, FindASecondTaskOrNote) {
+  for (const std::size_t index : {1U, 2U}) {
+    evidence = sample_incidents().evidence;
+    auto again = incident().handlings[index];
+    again.events[0].task = again.events[0].subject = "another";
+    incident().handlings.push_back(again);
+    EXPECT_EQ(violated(), "a request creates one task or note");
+  }
+}
+
+TEST_F(IncidentChecks, FindAnAcknowledgedRequestWithoutEventsUnlessItsDiskWasLost) {
+  evidence.requests[{1, 2}] = request(1);
+  EXPECT_EQ(violated(), "an acknowledged request has events");
+  evidence.lost_requests.insert({1, 2});
+  EXPECT_EQ(violated(), "");
+}
+
+TEST_F(IncidentChecks, FindAHistoryOutOfOrder) {
+  std::swap(incident().history[1], incident().history[2]);
+  EXPECT_EQ(violated(), "the history is in causal order");
+}
+
+TEST_F(IncidentChecks, FindPeersWithDifferentHistories) {
+  EXPECT_FALSE(compare_histories(evidence, sample_incidents().evidence));
+  incident().history.pop_back();
+  EXPECT_TRUE(compare_histories(evidence, sample_incidents().evidence));
+}
+
+TEST_F(IncidentChecks, FindAFieldThatTheEventsDoNotExplain) {
+  incident().history[0].events.back().after = "another title";
+  EXPECT_EQ(violated(), "replaying the events gives the stored fields");
+  evidence = sample_incidents().evidence;
+  incident().handlings[0].events.pop_back();
+  EXPECT_EQ(violated(), "replaying the events gives the stored fields");
+}
+
+TEST_F(IncidentChecks, FindASecondOrMissingChannel) {
+  evidence.created.push_back(evidence.created.at(0));
+  EXPECT_EQ(violated(), "a declaration creates one channel");
+  evidence.created.clear();
+  EXPECT_EQ(violated(), "a declaration creates one channel");
+  evidence.refusals.push_back({"conversations.create", ""});
+  EXPECT_EQ(violated(), "");
+}
+
+TEST_F(IncidentChecks, ExcuseADuplicateOnlyFromASecondOwnerOrAfterARefusedSearch) {
+  NoticePost& again = post_again("CI1");
+  again.calm = false;
+  EXPECT_EQ(violated(), "a notice is posted once");
+  again.known = {};
+  EXPECT_EQ(violated(), "");
+  again.calm = true;
+  EXPECT_EQ(violated(), "a notice is posted once");
+  evidence.refusals.push_back({"conversations.history", "CI1", again.sent});
+  EXPECT_EQ(violated(), "");
+}
+
+TEST_F(IncidentChecks, FindADuplicateUnderAnotherNoticeId) {
+  post_again("UI2").notices = {1};
+  EXPECT_EQ(violated(), "no notice is shown too often");
+}
+
+TEST_F(IncidentChecks, FindAMissingChannelNotice) {
+  erase_messages("CI1", "declared the incident");
+  EXPECT_EQ(violated(), "every notice is delivered");
+}
+
+TEST_F(IncidentChecks, FindAMissingAssignmentUnlessSlackRefusedIt) {
+  erase_messages("UI2", "assigned you");
+  EXPECT_EQ(violated(), "every notice is delivered");
+  evidence.refusals.push_back({"chat.postMessage", "UI2"});
+  EXPECT_EQ(violated(), "");
+}
+
+TEST_F(IncidentChecks, FindAnUnreportedConflict) {
+  erase_messages(evidence.messages.at("UI3").empty() ? "UI4" : "UI3", "without seeing that");
+  EXPECT_EQ(violated(), "every notice is delivered");
+}
+
+TEST_F(IncidentChecks, FindAMissingReminder) {
+  for (const char* text : {"has no lead", "no status update", "No change for"}) {
+    evidence = sample_incidents().evidence;
+    erase_messages("CI1", text);
+    EXPECT_EQ(violated(), "every reminder is delivered") << text;
+  }
+}
+
+TEST_F(IncidentChecks, FindASecondOrMissingSummary) {
+  summaries().push_back(summaries().at(0));
+  EXPECT_EQ(violated(), "a public incident has one summary");
+  summaries().clear();
+  EXPECT_EQ(violated(), "a public incident has one summary");
+}
+
+TEST_F(IncidentChecks, FindAStaleSummary) {
+  summaries().at(0).blocks = "Another title in <#CI1>";
+  EXPECT_EQ(violated(), "a summary is current");
+}
+
+TEST_F(IncidentChecks, FindTheSummaryOfAPrivateIncident) {
+  summaries().push_back({.blocks = "<#CI2>"});
+  EXPECT_EQ(violated(), "a private incident has no summary");
+}
+
+TEST(IncidentChannel, HasOneIncidentAfterACommandToAPeerThatLackedItsLink) {
+  const Plan plan = parse_plan(R"(
+options nodes=3 incidents=1 length_us=90000000
+0:05.000000 fault partition for=1:10.000000 nodes=c
+0:30.000000 incident user=UI1 channel=CI1 to=a text=/ir declare --new Outage k1x
+0:50.000000 incident user=UI2 channel=CNEW1 to=c text=/ir sev 2
+)")
+                        .value();
+  const Report report = run(plan, {});
+  EXPECT_EQ(report.failure.value_or(Failure{}).detail, "");
+  EXPECT_GT(report.coverage.count(Mark::kIncidentMerged), 0U);
+}
+
+// Both peers crash after Slack has executed an update. The title changes back before the next call.
+TEST(IncidentSummary, IsCorrectedAfterAnUpdateWhoseSenderCrashed) {
+  const auto crash_at_update = [](Cluster& cluster, Scheduler& scheduler) {
+    cluster.api().observe([&cluster, &scheduler, done = false](const ExecutedCall& sent) mutable {
+      if (!has_text(sent.call.body, "CANNOUNCE") || !has_text(sent.call.body, "Wrong")) return;
+      if (std::exchange(done, true)) return;
+      for (const NodeIndex node : {0U, 1U}) {
+        scheduler.after(1ms, [&cluster, node] { cluster.crash(node, Death::kProcess); });
+        scheduler.after(1s, [&cluster, node] { cluster.start(node); });
+        cluster.api().weather(node).down = true;
+      }
+      scheduler.at(40s, [&cluster] { cluster.api().clear_weather(); });
+    });
+  };
+  const std::string plan = R"(
+options nodes=2 incidents=1 length_us=60000000
+0:05.000000 incident user=UI1 channel=CI1 to=a text=/ir declare Right
+0:20.000000 incident user=UI1 channel=CI1 to=a text=/ir title: Wrong
+0:30.000000 incident user=UI1 channel=CI1 to=a text=/ir title: Right
+)";
+  EXPECT_EQ(play_incidents(plan, crash_at_update).failure.value_or(Failure{}).detail, "");
+}
+
+}  // namespace
