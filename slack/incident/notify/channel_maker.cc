@@ -31,6 +31,26 @@ std::string with_workspace(nlohmann::json arguments, const Turn& turn,
   return json_text(arguments);
 }
 
+// Guests and people from another organization cannot create channels themselves either.
+bool is_outsider(const nlohmann::json& user, const ChannelRequest& request) {
+  const std::string team = string_at(user, "team_id");
+  const std::string enterprise = string_at(child(user, "enterprise_user"), "enterprise_id");
+  const bool foreign = !team.empty() && team != request.team &&
+                       (enterprise.empty() || enterprise != request.enterprise);
+  return foreign || true_at(user, "is_stranger") || true_at(user, "is_restricted") ||
+         true_at(user, "is_ultra_restricted");
+}
+
+void propose_creator_check(Turn& turn, const ChannelRequest& request) {
+  const auto on_result = [handle = turn.handle, request](const ApiOutcome& outcome) {
+    if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
+    handle.memory.creator_checked = !is_outsider(child(outcome.json(), "user"), request);
+    if (handle.memory.creator_checked) return;
+    give_up_channel(handle, {ApiVerdict::kRefused, "user_is_restricted"});
+  };
+  turn.propose("creator", kUserInfo, {json_text({{"user", request.user}}), on_result});
+}
+
 void propose_creation(Turn& turn, const ChannelRequest& request) {
   const auto on_result = [handle = turn.handle, request](const ApiOutcome& outcome) {
     if (outcome.verdict == ApiVerdict::kDone) {
@@ -87,6 +107,7 @@ void plan_channel(Turn& turn) {
   const auto request = unpack<ChannelRequest>(wanted.value());
   if (turn.incident.channel) return propose_invitation(turn, request);
   if (!turn.record.refused.empty()) return;
+  if (!turn.handle.memory.creator_checked) return propose_creator_check(turn, request);
   turn.handle.memory.name_taken ? propose_name_search(turn, request)
                                 : propose_creation(turn, request);
 }

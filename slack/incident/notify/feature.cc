@@ -34,7 +34,7 @@ class NoticeFeature final : public Feature {
             .initial_rows = 10'000,  // As for boards.
             .bot_scopes = {"channels:history", "channels:join", "channels:manage", "channels:read",
                            "chat:write", "groups:history", "groups:read", "groups:write",
-                           "im:history", "im:write", "reactions:read"},
+                           "im:history", "im:write", "reactions:read", "users:read"},
             .counters = {{"notices_posted", "Channel messages, DMs and summaries posted."}},
             .needs_bot_token = true};
   }

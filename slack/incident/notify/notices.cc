@@ -227,7 +227,8 @@ void collect_conflicts(Turn& turn, std::vector<Notice>& notices) {
     if (conflict.field.time() < turn.now - kConflictAgeMax) continue;
     if (!conflict.id.task.empty() && !find_task(turn.document, conflict.id.task)) continue;
     for (const crdt::Leaf* rival : conflict.field.rivals) {
-      if (!is_person(rival->stamp.author)) continue;
+      const std::string& author = rival->stamp.author;
+      if (!is_person(author) || turn.document.winner(left_path(author)) != nullptr) continue;
       const Collision collision{conflict.id, value_of(turn.document, conflict.id, *rival),
                                 value_of(turn.document, conflict.id, shown), shown.stamp.author,
                                 true};

@@ -45,6 +45,7 @@ struct Memory {
   std::string summary_state = "unseen";  // The summary's stored value in the last turn.
   crdt::Instant summary_state_since;
   std::string channel_to_join;
+  bool creator_checked = false;
   bool name_taken = false;
 };
 

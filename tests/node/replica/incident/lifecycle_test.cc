@@ -51,6 +51,14 @@ TEST(IncidentLifecycle, KeepsANewPrivateIncidentApartFromTheChannelItWasDeclared
   EXPECT_THAT(team.ir("undo", "U1", 0, "CNEW1"), HasSubstr("You withdrew the incident"));
 }
 
+TEST(IncidentLifecycle, CreatesNoChannelForAGuest) {
+  Team team;
+  team.ir("declare --new DB is down", "U4");
+  team.run(10s);
+  EXPECT_THAT(team.dms("U4"), ElementsAre(HasSubstr("user_is_restricted")));
+  EXPECT_EQ(team.slack.calls("conversations.create"), 0U);
+}
+
 TEST(IncidentLifecycle, SaysSoIfSlackWillNotCreateTheChannel) {
   Team team;
   team.slack.refuse("conversations.create", "restricted_action");
