@@ -9,6 +9,7 @@
 #include "crdt/types/mv_register.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/outbound/markup.h"
+#include "slack/outbound/mrkdwn.h"
 
 namespace slack::incident {
 namespace {
@@ -103,13 +104,11 @@ std::string markup_of(const crdt::Leaf& text, crdt::Document::Siblings markups) 
   return implied_markup(text.value);
 }
 
-// Every line of every list needs this, and most texts are their own markup.
+// Every line of every list needs this, and most texts have no link or mention.
 std::string implied_markup(std::string_view plain) {
-  const auto is_ordinary = [](char c) {
-    return c >= ' ' && c <= '~' && c != '@' && c != '#' && c != '&' && c != '<' && c != '>';
-  };
-  const bool same = std::ranges::all_of(plain, is_ordinary) && plain.find("://") == plain.npos;
-  return same ? std::string(plain) : markup_from_plain(plain);
+  const auto is_ordinary = [](char c) { return c >= ' ' && c <= '~' && c != '@' && c != '#'; };
+  const bool simple = std::ranges::all_of(plain, is_ordinary) && plain.find("://") == plain.npos;
+  return simple ? escape(plain) : markup_from_plain(plain);
 }
 
 std::string value_of(const crdt::Document& document, const FieldId& id, const crdt::Leaf& leaf) {

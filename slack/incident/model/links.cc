@@ -166,6 +166,20 @@ bool move_incident(FeatureContext& context, const ChannelId& incident, const Ten
   return true;
 }
 
+void link_stray_incidents(FeatureContext& context, const std::string& channel) {
+  const crdt::Document document = read_or_empty(context, link_key(channel));
+  std::set<std::string> missing;
+  for (const Link& link : read_links(document)) {
+    const ChannelId stray{link.scope, channel};
+    const std::string path = link.scope + '/' + stray.name();
+    if (document.at(path).empty() && is_stored(context, stray.incident_key())) missing.insert(path);
+  }
+  if (missing.empty()) return;
+  context.update(link_key(channel), context.slack_time(), [&](crdt::Edit& edit) {
+    for (const std::string& path : missing) edit.write(path, "");
+  });
+}
+
 void merge_linked(FeatureContext& context, const std::string& channel) {
   const crdt::Document document = read_or_empty(context, link_key(channel));
   std::set<std::vector<ChannelId>> groups;

@@ -40,6 +40,10 @@ void claim_channel(FeatureContext& context, const Tenant& tenant, const std::str
 bool move_incident(FeatureContext& context, const ChannelId& incident, const Tenant& tenant,
                    const std::string& channel);
 
+// Links the incidents that a peer began in the channel before it had received the channel's links.
+// Does nothing if the channel has none.
+void link_stray_incidents(FeatureContext& context, const std::string& channel);
+
 // Merges the incidents that the channel's links connect, for example after a partition.
 void merge_linked(FeatureContext& context, const std::string& channel);
 

@@ -6,7 +6,6 @@
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/links.h"
 #include "slack/incident/notify/notices.h"
-#include "slack/incident/notify/stray_incident.h"
 #include "slack/incident/notify/watched.h"
 
 namespace slack::incident {
@@ -21,6 +20,8 @@ constexpr std::chrono::seconds kBacklogWait{5};
 // Examining an incident reads its documents. These limits keep requests from waiting for that.
 constexpr int kIncidentsPerPass = 8;
 constexpr std::chrono::milliseconds kPauseBetweenPasses{5};
+// A failed read restarts the replica, and with it the scan. This keeps that from being a busy loop.
+constexpr std::chrono::seconds kScanDelay{2};
 
 class NoticeFeature final : public Feature {
  public:
@@ -79,6 +80,13 @@ class NoticeFeature final : public Feature {
     return deadline;
   }
 
+  [[nodiscard]] Backlog backlog() const override {
+    Backlog backlog;
+    for (const auto& [id, incident] : incidents_) incident.add_to(backlog);
+    return backlog;
+  }
+
+ private:
   std::optional<crdt::Instant> run_pass(FeatureContext& context) {
     const crdt::Instant now = context.now().steady;
     if (!pass_at_ || *pass_at_ > now) return pass_at_;
@@ -88,19 +96,14 @@ class NoticeFeature final : public Feature {
       if (!id) break;
       examine(*id);
     }
-    if (scanned_until_) scan();
-    pass_at_ = scanned_until_ ? std::optional(now) : schedule_.deadline(gate);
+    if (!scan_at_) scan_at_ = now + kScanDelay;
+    if (scanned_until_ && now >= *scan_at_) scan();
+    pass_at_ = schedule_.deadline(gate);
+    if (scanned_until_) keep_earliest(pass_at_, *scan_at_);
     if (pass_at_) pass_at_ = std::max(*pass_at_, now + kPauseBetweenPasses);
     return pass_at_;
   }
 
-  [[nodiscard]] Backlog backlog() const override {
-    Backlog backlog;
-    for (const auto& [id, incident] : incidents_) incident.add_to(backlog);
-    return backlog;
-  }
-
- private:
   void examine_at(const ChannelId& id, crdt::Instant time) {
     schedule_.wait_until(id, time);
     keep_earliest(pass_at_, time);
@@ -169,6 +172,7 @@ class NoticeFeature final : public Feature {
   std::map<ChannelId, WatchedIncident> incidents_;
   Schedule<ChannelId> schedule_;
   std::optional<std::string> scanned_until_ = "";  // The last key read. Absent after the scan.
+  std::optional<crdt::Instant> scan_at_;
   std::optional<crdt::Instant> pass_at_ = crdt::Instant::min();
 };
 

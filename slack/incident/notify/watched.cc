@@ -7,7 +7,6 @@
 #include "slack/incident/notify/courier.h"
 #include "slack/incident/notify/message_fetcher.h"
 #include "slack/incident/notify/notices.h"
-#include "slack/incident/notify/stray_incident.h"
 #include "slack/outbound/backoff.h"
 
 namespace slack::incident {
