@@ -5,6 +5,7 @@
 #include "slack/inbound/http.h"
 #include "slack/inbound/request.h"
 #include "slack/incident/handler.h"
+#include "slack/incident/model/click.h"
 #include "slack/text/json_reader.h"
 #include "tests/fuzz/target.h"
 
@@ -14,14 +15,12 @@ constexpr const char* kStamp = "1790000000";
 constexpr crdt::WallTime kNow{std::chrono::seconds(1'790'000'000)};
 
 // A document that the commands before this one have made.
-void handle(const slack::SlashCommand& command, crdt::Document& document, std::uint64_t event,
-            const slack::incident::Seen* seen = nullptr) {
+void handle(const slack::SlashCommand& command, crdt::Document& document, std::uint64_t event) {
   slack::HandlerContext context;
   context.self = {7};
   context.previous = document.context();
   context.now = kNow;
   context.event = event;
-  context.seen = seen;
   const slack::HandlerResult result = slack::handle(command, document, std::move(context));
   CHECK(slack::parse_json(result.reply));
   if (!result.delta) return;
@@ -56,8 +55,7 @@ FUZZ_TARGET(slack) {
       handle(*command, document, event);
     }
     if (const auto* press = std::get_if<slack::ButtonPress>(&parsed)) {
-      const auto seen = slack::incident::decode_seen(press->block_id);
-      if (seen) handle(press->command, document, event, &*seen);
+      if (slack::incident::decode_seen(press->block_id)) handle(press->command, document, event);
     }
   }
 }

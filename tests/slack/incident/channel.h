@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "crdt/document/document.h"
+#include "crdt/document/edit.h"
 #include "slack/incident/handler.h"
 #include "slack/incident/model/tasks.h"
 
