@@ -1,6 +1,7 @@
 // Sends an incident's postmortem as a file to the user who asked for it in the incident's channel.
 //
-// An export is not stored. If a call fails, the user is told. If the peer stops, the user asks again.
+// An export is not stored. If a call fails, the user is told. If the peer stops, the user must
+// ask again.
 #pragma once
 
 #include <functional>

@@ -3,11 +3,11 @@
 // By default, a channel's incident is named after the channel and the installation. Links cover the
 // other cases: Enterprise Grid, changed channel ids, and incidents that get their channel later.
 //
-//   link/<channel>       has a path "<scope>/<incident>" for each incident that belongs to the channel
+//   link/<channel>       has a path "<scope>/<incident>" for each of the channel's incidents
 //   grid/<organization>  has a path for each of the organization's workspaces that has used the app
 //
-// A scope is a workspace or an organization. A request sees only the links of its own scopes, and of
-// scopes that share an incident with those, so unrelated installations stay separate. If several
+// A scope is a workspace or an organization. A request sees only the links of its own scopes, and
+// of scopes that share an incident with those, so unrelated installations stay separate. If several
 // incidents are linked, the one with the oldest link is used, and the others are merged into it.
 #pragma once
 

@@ -35,7 +35,8 @@ std::vector<std::string> offered_commands(const std::string& reply) {
   return commands;
 }
 
-// A row has the plain commands that its text must equal, or one that it must offer.
+// A row has the plain commands that its text must equal, or one that it must offer. A row is
+// "refused" if its command needs a declared incident or a bot token, which this channel lacks.
 void expect_sample(const nlohmann::json& row) {
   constexpr std::int64_t kLater = 1'000'100;
   tests::Channel channel = sample_channel();
@@ -45,6 +46,8 @@ void expect_sample(const nlohmann::json& row) {
   if (row.contains("offers")) {
     EXPECT_THAT(offered_commands(result.reply),
                 testing::Contains(row["offers"].get<std::string>()));
+  } else if (row.contains("refused")) {
+    EXPECT_EQ(result.reply, expected.type(row["runs"][0].get<std::string>(), "U1", kLater).reply);
   } else {
     EXPECT_THAT(result.reply, testing::Not(testing::HasSubstr("Nothing was changed")));
     for (const auto& command : row["runs"]) expected.type(command.get<std::string>(), "U1", kLater);

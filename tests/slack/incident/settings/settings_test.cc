@@ -12,7 +12,8 @@ namespace {
 using testing::StartsWith;
 
 constexpr const char* kFullSettings = R"({
-  "statuses": [{"name": " Todo ", "emoji": ":memo:"}, {"name": "done", "emoji": "✅", "finished": true},
+  "statuses": [{"name": " Todo ", "emoji": ":memo:"},
+               {"name": "done", "emoji": "✅", "finished": true},
                {"name": "canceled", "emoji": "🚫", "finished": true}],
   "severities": [{"name": "major", "label": "Major"}, {"name": 2, "label": "Minor"}],
   "reminders": {"no_lead_minutes": 0}, "reactions": {"take": ":eyes:"},
