@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "slack/incident/notify/shared.h"
+#include "slack/outbound/blocks.h"
 
 namespace slack::incident {
 

@@ -9,21 +9,11 @@
 #include <vector>
 
 #include "node/s3/config.h"
+#include "tests/node/net/run_until.h"
 #include "tests/support/loopback_server.h"
 #include "tests/support/process.h"
 
 namespace tests {
-
-// Runs the loop until `condition` holds. Returns false after a time that only a hang reaches.
-inline bool run_loop_until(boost::asio::io_context& io, const std::function<bool()>& condition) {
-  const auto deadline = std::chrono::steady_clock::now() + Process::kPatience;
-  while (!condition()) {
-    if (std::chrono::steady_clock::now() > deadline) return false;
-    io.restart();
-    io.run_one_until(deadline);
-  }
-  return true;
-}
 
 class FakeObjectStore {
  public:

@@ -9,7 +9,7 @@
 
 #include "node/cli/harness/socket_site.h"
 #include "node/socket/offer.h"
-#include "tests/node/socket/run_until.h"
+#include "tests/node/net/run_until.h"
 
 namespace {
 

@@ -10,8 +10,8 @@
 #include <future>
 #include <optional>
 
+#include "tests/node/net/run_until.h"
 #include "tests/node/net/tls_server.h"
-#include "tests/node/socket/run_until.h"
 #include "tests/support/loopback_server.h"
 #include "tests/support/process.h"
 
