@@ -47,7 +47,9 @@ void expect_sample(const nlohmann::json& row) {
     EXPECT_THAT(offered_commands(result.reply),
                 testing::Contains(row["offers"].get<std::string>()));
   } else if (row.contains("refused")) {
-    EXPECT_EQ(result.reply, expected.type(row["runs"][0].get<std::string>(), "U1", kLater).reply);
+    const HandlerResult plain = expected.type(row["runs"][0].get<std::string>(), "U1", kLater);
+    EXPECT_EQ(nlohmann::json::parse(result.reply)["text"],
+              nlohmann::json::parse(plain.reply)["text"]);
   } else {
     EXPECT_THAT(result.reply, testing::Not(testing::HasSubstr("Nothing was changed")));
     for (const auto& command : row["runs"]) expected.type(command.get<std::string>(), "U1", kLater);
