@@ -10,7 +10,6 @@
 #include "slack/incident/model/timeline.h"
 
 namespace slack::incident {
-namespace {
 
 Activity derive_activity(const Entry& entry) {
   using enum EventType;
@@ -27,8 +26,6 @@ Activity derive_activity(const Entry& entry) {
           .events = {event},
           .command = std::string(entry.text)};
 }
-
-}  // namespace
 
 History to_history(const std::vector<crdt::Bytes>& records) {
   History history;

@@ -7,6 +7,7 @@
 #include "slack/feature/context.h"
 #include "slack/incident/model/channel_key.h"
 #include "slack/incident/model/events.h"
+#include "slack/incident/model/timeline.h"
 
 namespace slack::incident {
 
@@ -14,6 +15,9 @@ namespace slack::incident {
 inline constexpr std::size_t kHistoryRecordsMax = 20'000;
 
 using History = std::vector<Activity>;
+
+// Returns the events of a request that has only an Entry, as release 0.1.0 wrote.
+[[nodiscard]] Activity derive_activity(const Entry& entry);
 
 // Builds a history from timeline records. Each request appears once, even if several peers handled
 // it. A request that has only an Entry, as release 0.1.0 wrote, gets one event without values.
