@@ -10,6 +10,7 @@
 #include "node/admin/import.h"
 #include "node/admin/peers.h"
 #include "node/state/metrics.h"
+#include "slack/text/exact_json.h"
 #include "slack/text/json_reader.h"
 #include "slack/text/json_writer.h"
 
@@ -64,10 +65,14 @@ constexpr std::array kRoutes{
     AdminRoute{"POST", "/admins/revoke", AdminRole::kOperator,
                "shuts a name's token out, for ever: {name}; ?wait=local|N|all&timeout=2s",
                serve_revoke},
+    AdminRoute{"GET", "/config", AdminRole::kReader,
+               "one page of keys with their values; ?prefix=P&after=NEXT", serve_config_list},
     AdminRoute{"GET", "/config/", AdminRole::kReader, "a key's value and version",
                serve_config_get},
     AdminRoute{"PUT", "/config/", AdminRole::kOperator, "sets a key: {value, if_version}",
                serve_config_put},
+    AdminRoute{"DELETE", "/config/", AdminRole::kOperator,
+               "deletes a key; ?if_version=V&wait=local|N|all&timeout=2s", serve_config_delete},
     AdminRoute{"POST", "/forget", AdminRole::kOperator,
                "forgets on every peer, for ever: {before: seconds} or {channel: \"T1/C1\"}; "
                "?wait=local|N|all&timeout=2s",
@@ -184,7 +189,7 @@ bool serve_admin(AdminContext& context, const HttpRequest& http) {
 void answer(AdminContext& context, const AdminRequest& request, const nlohmann::json& body,
             int status) {
   // Names may hold anything that a configuration does; what is not UTF-8 is replaced.
-  reply(context.effects, request.http, status, slack::json_text(body));
+  reply(context.effects, request.http, status, slack::exact_json_text(body));
 }
 
 void refuse(AdminContext& context, const AdminRequest& request, int status, std::string_view why) {

@@ -1,21 +1,19 @@
-// Configuration that peers share: documents "config/<key>" of one JSON value each.
+// The routes that list, read, set and delete shared keys. See docs/admin-api.md.
 //
-// Shape    GET /config/<key>, PUT /config/<key> {"value": ..., "if_version": "..."}. A version
-//          names the document's state. "if_version" is compared here, in the transaction that
-//          writes: a stale one changes nothing; "" stands for "not there yet". Two sides of a split
-//          may both succeed, and then the key shows a conflict until it is set again; ?wait=all
-//          narrows that window and says who has it (node/state/wait.h).
-// Size     a key within kConfigKeyBytesMax, of letters, digits and "-_./"; a value within
-//          crdt::kValueBytesMax as JSON.
+// `if_version` is compared in the transaction that writes, but only with this peer's state. Two
+// sides of a partition can both succeed, and the key then shows a conflict until it is set again.
 #pragma once
 
-#include "node/admin/api.h"
+#include "node/admin/config_key.h"
 
 namespace node {
 
-inline constexpr std::size_t kConfigKeyBytesMax = 128;  // A document's key has room for 200.
+// The documents that one page of a list reads, deleted ones included. At most 3 MiB of values.
+inline constexpr std::size_t kConfigPageKeys = 200;
 
+void serve_config_list(AdminContext& context, const AdminRequest& request);
 void serve_config_get(AdminContext& context, const AdminRequest& request);
 void serve_config_put(AdminContext& context, const AdminRequest& request);
+void serve_config_delete(AdminContext& context, const AdminRequest& request);
 
 }  // namespace node

@@ -6,7 +6,7 @@
 #include "crdt/base/deadline.h"
 #include "node/admin/api.h"
 #include "node/state/retention.h"
-#include "slack/text/json_reader.h"
+#include "slack/text/exact_json.h"
 
 namespace node {
 namespace {
@@ -65,7 +65,7 @@ void AdminEndpoint::release(crdt::Instant now) {
     }
     pending.body["wait"] = wait_report(pending.concern, core_.config.name, others);
     core_.effects.replies.push_back(
-        {pending.exchange, 200, kJson, slack::json_text(pending.body), false});
+        {pending.exchange, 200, kJson, slack::exact_json_text(pending.body), false});
     return true;
   });
 }

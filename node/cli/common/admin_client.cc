@@ -7,6 +7,7 @@
 #include "node/config/local_access.h"
 #include "node/net/host_port.h"
 #include "node/os/named_file.h"
+#include "slack/text/exact_json.h"
 
 namespace node::cli {
 namespace {
@@ -111,6 +112,17 @@ crdt::Result<nlohmann::json> AdminClient::ask(std::string_view method, std::stri
   return body_in(*answer, address_);
 }
 
+crdt::Result<nlohmann::json> AdminClient::ask_exact(std::string_view method,
+                                                    std::string_view target,
+                                                    const nlohmann::json& body) {
+  HttpCall call = call_of(method, target, body);
+  if (!body.is_null()) call.body = slack::exact_json_text(body);
+  const auto answer = send(call);
+  if (!answer) return answer.error();
+  if (answer->status != 200) return refusal_in(*answer);
+  return exact_json_from(answer->body, address_);
+}
+
 crdt::Result<nlohmann::json> AdminClient::upload(std::string_view target,
                                                  std::string_view media_type, std::string bytes) {
   HttpCall call = call_of("POST", target, nullptr);
@@ -135,6 +147,13 @@ crdt::Result<nlohmann::json> body_in(const HttpAnswer& answer, const std::string
   auto json = nlohmann::json::parse(answer.body, nullptr, false);
   if (json.is_discarded()) return crdt::Error(who + " did not answer with JSON");
   return {boost::system::in_place_value, std::move(json)};
+}
+
+crdt::Result<nlohmann::json> exact_json_from(std::string_view text, const std::string& who) {
+  // A response wraps the deepest allowed value in a few more levels.
+  auto json = slack::parse_exact_json(text, 2 * slack::kJsonNestingMax);
+  if (!json) return crdt::Error(who + " did not answer with JSON");
+  return {boost::system::in_place_value, *std::move(json)};
 }
 
 crdt::Error refusal_in(const HttpAnswer& answer) {

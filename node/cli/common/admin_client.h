@@ -55,6 +55,11 @@ class AdminClient {
   [[nodiscard]] crdt::Result<nlohmann::json> ask(std::string_view method, std::string_view target,
                                                  const nlohmann::json& body = {});
 
+  // Like ask(), but numbers keep their spelling in both directions (slack/text/exact_json.h).
+  [[nodiscard]] crdt::Result<nlohmann::json> ask_exact(std::string_view method,
+                                                       std::string_view target,
+                                                       const nlohmann::json& body = {});
+
   // Like ask(), but posts `bytes` instead of JSON.
   [[nodiscard]] crdt::Result<nlohmann::json> upload(std::string_view target,
                                                     std::string_view media_type, std::string bytes);
@@ -86,6 +91,10 @@ class AdminClient {
 // The body of an answer of 200; an Error, in the peer's words, where it refused. `who` answered.
 [[nodiscard]] crdt::Result<nlohmann::json> body_in(const HttpAnswer& answer,
                                                    const std::string& who);
+
+// Parses JSON from a peer and keeps the spelling of its numbers. `who` sent it.
+[[nodiscard]] crdt::Result<nlohmann::json> exact_json_from(std::string_view text,
+                                                           const std::string& who);
 
 // What the peer said where it refused.
 [[nodiscard]] crdt::Error refusal_in(const HttpAnswer& answer);

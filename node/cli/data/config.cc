@@ -10,8 +10,11 @@
 
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/wait_options.h"
+#include "node/cli/data/config_text.h"
 #include "node/os/log.h"
+#include "slack/text/exact_json.h"
 #include "slack/text/form.h"
+#include "slack/text/utf8.h"
 
 namespace node::cli {
 namespace {
@@ -21,7 +24,7 @@ using nlohmann::json;
 struct ConfigOptions {
   AdminOptions admin;
   WaitOptions wait;
-  std::string key;
+  std::string key;  // For `list`, the prefix.
   std::string value;
   std::optional<std::string> if_version;
   bool json = false;
@@ -32,13 +35,14 @@ std::string target_of(const std::string& key) {
 }
 
 // What is no JSON is a string, so that people need no quotes inside quotes.
-json value_of(const std::string& text) {
-  json value = json::parse(text, nullptr, false);
-  return value.is_discarded() ? json(text) : value;
-}
-
-std::string text_of(const json& value) {
-  return value.is_string() ? escape_control(value.get<std::string>()) : value.dump();
+crdt::Result<json> value_of(const std::string& text) {
+  if (slack::to_valid_utf8(text) != text) return crdt::Error("the value is not valid UTF-8");
+  if (!json::accept(text)) return {boost::system::in_place_value, json(text)};
+  constexpr std::size_t kNestingMax = slack::kJsonNestingMax - 1;  // The request adds one level.
+  auto value = slack::parse_exact_json(text, kNestingMax);
+  if (value) return {boost::system::in_place_value, *std::move(value)};
+  return crdt::Error("the value is nested more than " + std::to_string(kNestingMax) +
+                     " levels deep");
 }
 
 int show(const ConfigOptions& options, const AdminClient& client,
@@ -46,15 +50,16 @@ int show(const ConfigOptions& options, const AdminClient& client,
   if (!answer) return failed(answer.error(), client.failure());
   const json wait = answer->value("wait", json());
   if (options.json) {
-    std::cout << answer->dump() << "\n";
+    std::cout << slack::exact_json_text(*answer) << "\n";
     return wait_outcome(wait, options.wait);
   }
-  std::cout << text_of((*answer)["value"]) << "\n";
-  std::cerr << "version " << answer->value("version", "") << ", set by "
-            << escape_control(answer->value("set_by", "")) << "\n";
-  for (const json& rival : answer->value("conflict", json::array())) {
-    std::cerr << "in conflict with " << text_of(rival["value"]) << ", set by "
-              << escape_control(rival.value("set_by", "")) << "; set it again to settle it\n";
+  if (slack::true_at(*answer, "deleted")) {
+    std::cout << "deleted " << options.key << "\n";
+  } else {
+    std::cout << config_value_text(*answer) << "\n";
+    std::cerr << "version " << answer->value("version", "") << ", set by "
+              << escape_control(answer->value("set_by", "")) << "\n";
+    print_config_conflicts(*answer, "");
   }
   print_wait(wait, options.wait, std::cerr);
   return wait_outcome(wait, options.wait);
@@ -63,35 +68,88 @@ int show(const ConfigOptions& options, const AdminClient& client,
 int get(const ConfigOptions& options) {
   auto client = AdminClient::open(options.admin);
   if (!client) return failed(client.error(), kUnusable);
-  const auto answer = client->ask("GET", target_of(options.key));
+  const auto answer = client->ask_exact("GET", target_of(options.key));
   return show(options, *client, answer);
 }
 
-int set(const ConfigOptions& options) {
+int list_keys(const ConfigOptions& options) {
+  auto client = AdminClient::open(options.admin);
+  if (!client) return failed(client.error(), kUnusable);
+  const std::string target = "/config?" + slack::form_encode("prefix", options.key) + "&";
+  json all = json::array();
+  std::string after;
+  do {
+    const auto page = client->ask_exact("GET", target + slack::form_encode("after", after));
+    if (!page) return failed(page.error(), client->failure());
+    for (const json& entry : slack::child(*page, "keys")) {
+      options.json ? all.push_back(entry) : print_config_line(entry);
+    }
+    after = slack::string_at(*page, "next");
+  } while (!after.empty());
+  if (options.json) std::cout << slack::exact_json_text({{"keys", std::move(all)}}) << "\n";
+  return kDone;
+}
+
+int change_key(const ConfigOptions& options, std::string_view method, json body) {
   const auto query = wait_query(options.wait);
   if (!query) return failed(query.error(), kUnusable);
   auto client = AdminClient::open(options.admin, AdminClient::kHeldWithin);
   if (!client) return failed(client.error(), kUnusable);
-  json body = {{"value", value_of(options.value)}};
   if (options.if_version) body["if_version"] = *options.if_version;
-  const auto answer = client->ask("PUT", target_of(options.key) + *query, body);
+  const auto answer = client->ask_exact(method, target_of(options.key) + *query, body);
   return show(options, *client, answer);
 }
 
-CLI::App* add_one(CLI::App& config, const char* name, const char* what,
-                  const std::shared_ptr<ConfigOptions>& options, Action& action,
-                  int (*run)(const ConfigOptions&)) {
+int set(const ConfigOptions& options) {
+  const auto value = value_of(options.value);
+  if (!value) return failed(value.error(), kUnusable);
+  return change_key(options, "PUT", {{"value", *value}});
+}
+
+int delete_key(const ConfigOptions& options) { return change_key(options, "DELETE", nullptr); }
+
+CLI::App* add_config_command(CLI::App& config, const char* name, const char* what,
+                             const std::shared_ptr<ConfigOptions>& options, Action& action,
+                             int (*run)(const ConfigOptions&)) {
   CLI::App* command = config.add_subcommand(name, what);
   add_admin_options(*command, options->admin);
-  command->add_option("key", options->key, "a name of yours, such as oncall/channel")
-      ->required()
-      ->check([](const std::string& key) { return std::string(key.empty() ? "is empty" : ""); });
   command->add_flag("--json", options->json, "print the answer as it came");
   command->callback([options, &action, run] {
     require_peer(options->admin);
     action = [options, run] { return run(*options); };
   });
   return command;
+}
+
+CLI::App* add_one(CLI::App& config, const char* name, const char* what,
+                  const std::shared_ptr<ConfigOptions>& options, Action& action,
+                  int (*run)(const ConfigOptions&)) {
+  CLI::App* command = add_config_command(config, name, what, options, action, run);
+  command->add_option("key", options->key, "a name of yours, such as oncall/channel")
+      ->required()
+      ->check([](const std::string& key) { return std::string(key.empty() ? "is empty" : ""); });
+  return command;
+}
+
+void add_config_list(CLI::App& config, Action& action) {
+  auto options = std::make_shared<ConfigOptions>();
+  CLI::App* command = add_config_command(
+      config, "list", "print keys and values, separated by a tab", options, action, list_keys);
+  command->add_option("prefix", options->key, "only keys that start with this");
+  command->footer("Example:\n  muster config list oncall/ --config /var/lib/muster/config.json");
+}
+
+void add_config_delete(CLI::App& config, Action& action) {
+  auto options = std::make_shared<ConfigOptions>();
+  CLI::App* command =
+      add_one(config, "delete", "delete a key, on every peer", options, action, delete_key);
+  command->add_option("--if-version", options->if_version,
+                      "only if the key is at this version here");
+  add_wait_options(*command, options->wait);
+  command->footer(
+      "A value that another peer sets concurrently survives the deletion.\n\n" +
+      std::string(wait_help()) +
+      "\nExample:\n  muster config delete oncall/channel --config /var/lib/muster/config.json");
 }
 
 }  // namespace
@@ -123,6 +181,8 @@ void add_config(CLI::App& app, Action& action) {
       "/var/lib/muster/config.json "
       "\\\n"
       "    --if-version '' --wait all");
+  add_config_list(*config, action);
+  add_config_delete(*config, action);
 }
 
 }  // namespace node::cli

@@ -1,0 +1,102 @@
+#include "node/admin/config_key.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "crdt/document/edit.h"
+#include "crdt/document/state_hash.h"
+#include "crdt/types/mv_register.h"
+#include "slack/incident/settings/settings.h"
+#include "slack/text/ascii.h"
+#include "slack/text/exact_json.h"
+
+namespace node {
+namespace {
+
+const crdt::MvRegister kConfigRegister("value");
+
+bool is_config_prefix(std::string_view text) {
+  const auto fits = [](char c) {
+    return slack::is_letter(c) || slack::is_digit(c) || c == '-' || c == '_' || c == '.' ||
+           c == '/';
+  };
+  return text.size() <= kConfigKeyBytesMax && std::ranges::all_of(text, fits);
+}
+
+crdt::Error config_name_error(const char* start) {
+  return crdt::Error(start + std::to_string(kConfigKeyBytesMax) +
+                     " letters, digits, dots, dashes, underscores and slashes");
+}
+
+nlohmann::json describe_config_leaf(const crdt::Leaf& leaf) {
+  // A faulty peer can store anything. Invalid JSON is shown as null.
+  return {{"value", slack::parse_exact_json(leaf.value).value_or(nlohmann::json())},
+          {"set_by", leaf.stamp.author}};
+}
+
+}  // namespace
+
+crdt::Result<void> check_config_key(std::string_view key) {
+  if (key.empty() || !is_config_prefix(key)) return config_name_error("a key has 1 to ");
+  return {};
+}
+
+crdt::Result<void> check_config_prefix(std::string_view prefix) {
+  if (!is_config_prefix(prefix)) return config_name_error("a prefix has up to ");
+  return {};
+}
+
+crdt::Result<void> check_config_value(std::string_view key, std::string_view json) {
+  if (json.size() > crdt::kValueBytesMax) {
+    return crdt::Error("a value has at most " + std::to_string(crdt::kValueBytesMax) +
+                       " bytes as JSON");
+  }
+  return slack::incident::validate_config(key, json);
+}
+
+std::string config_document_key(std::string_view key) {
+  return std::string(kConfigDocumentPrefix).append(key);
+}
+
+std::optional<std::string_view> config_value(const crdt::Document& document) {
+  const crdt::Leaf* winner = kConfigRegister.winner(document);
+  if (winner == nullptr) return std::nullopt;
+  return winner->value;
+}
+
+std::string config_version(const crdt::Document& document) {
+  if (document.empty()) return {};
+  const crdt::StateHash hash = crdt::state_hash(document);
+  return crdt::to_hex(crdt::big_endian(hash.high) + crdt::big_endian(hash.low));
+}
+
+nlohmann::json describe_config(std::string_view key, const crdt::Document& document) {
+  const auto values = kConfigRegister.values(document);
+  nlohmann::json out =
+      values.empty() ? nlohmann::json{{"deleted", true}} : describe_config_leaf(*values.front());
+  out["key"] = key;
+  out["version"] = config_version(document);
+  for (std::size_t i = 1; i < values.size(); ++i) {
+    out["conflict"].push_back(describe_config_leaf(*values[i]));
+  }
+  return out;
+}
+
+crdt::DocumentDelta config_delta(AdminContext& context, const AdminRequest& request,
+                                 std::string_view key, const crdt::Document& document,
+                                 std::optional<std::string> json) {
+  const std::string document_key = config_document_key(key);
+  const std::string id = to_string(request.http.uuid);
+  crdt::Edit edit(document, context.repository.run(),
+                  {crdt::request_id_of({"admin", id}), request.token.name},
+                  {context.now.wall.time_since_epoch().count()},
+                  context.repository.previous_context(document_key));
+  if (json) {
+    kConfigRegister.write(edit, *std::move(json));
+  } else {
+    kConfigRegister.clear(edit);
+  }
+  return {document_key, edit.finish()};
+}
+
+}  // namespace node

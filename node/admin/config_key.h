@@ -1,0 +1,42 @@
+// Reads and writes one shared configuration key.
+//
+// A key is the document "config/<key>", whose `value` leaf holds compact JSON. Deleting the key
+// removes the leaf. The document stays, so that the deletion replicates and watches can report it.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "node/admin/api.h"
+
+namespace node {
+
+inline constexpr std::string_view kConfigDocumentPrefix = "config/";
+inline constexpr std::size_t kConfigKeyBytesMax = 128;  // A document's key has room for 200.
+
+[[nodiscard]] crdt::Result<void> check_config_key(std::string_view key);
+// A prefix is empty or a valid key.
+[[nodiscard]] crdt::Result<void> check_config_prefix(std::string_view prefix);
+// Checks the size of `json`, and its content if Muster itself reads the key.
+[[nodiscard]] crdt::Result<void> check_config_value(std::string_view key, std::string_view json);
+
+[[nodiscard]] std::string config_document_key(std::string_view key);
+
+// Returns the winning value as JSON text, or nothing if the key was never set or is deleted.
+[[nodiscard]] std::optional<std::string_view> config_value(const crdt::Document& document);
+
+// Identifies the document's state on every peer. Empty if the key was never set.
+[[nodiscard]] std::string config_version(const crdt::Document& document);
+
+// Returns {key, version, value, set_by}, with `conflict` if there are concurrent values, or
+// {key, version, deleted}. Write it with slack::exact_json_text().
+[[nodiscard]] nlohmann::json describe_config(std::string_view key, const crdt::Document& document);
+
+// Returns the delta by which `request` sets the key to `json`, or deletes it if there is none.
+// REQUIRES that `document` is the key's current document and that both checks have passed.
+[[nodiscard]] crdt::DocumentDelta config_delta(AdminContext& context, const AdminRequest& request,
+                                               std::string_view key, const crdt::Document& document,
+                                               std::optional<std::string> json);
+
+}  // namespace node
