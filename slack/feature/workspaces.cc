@@ -41,7 +41,7 @@ void Workspaces::find_home(const std::function<void()>& done) {
   context_.call_soon({{}, kTestAuth}, "{}", [this, done](const ApiOutcome& outcome) {
     if (outcome.verdict == ApiVerdict::kDone) {
       const Tenant tenant = tenant_of_token(outcome.json());
-      home_ = tenant.organization_wide ? tenant.enterprise : tenant.team;
+      home_ = tenant.installation();
     } else if (outcome.verdict == ApiVerdict::kNoAccess) {
       home_ = "";
     }

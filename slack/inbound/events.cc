@@ -84,7 +84,7 @@ UserMessage read_message(const json& message) {
 
 Request parse_event(std::string_view body, crdt::WallTime signed_at) {
   const auto envelope = parse_json(body);
-  if (!envelope || !envelope->is_object()) return Rejection{400, "the body is no JSON object"};
+  if (!envelope || !envelope->is_object()) return Rejection{400, "the body is not a JSON object"};
   const std::string type = string_at(*envelope, "type");
   if (type == "url_verification") {
     const std::string challenge = string_at(*envelope, "challenge");

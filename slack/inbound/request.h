@@ -29,6 +29,10 @@ struct Tenant {
   std::string team;
   std::string enterprise{};
   bool organization_wide = false;  // The whole organization installed the app.
+
+  [[nodiscard]] const std::string& installation() const {
+    return organization_wide ? enterprise : team;
+  }
 };
 
 // What of a slash command is used.

@@ -18,6 +18,10 @@ using FieldReader = std::function<std::string_view(std::string_view name)>;
 
 // Whether `id` can be part of a key.
 [[nodiscard]] bool is_slack_id(std::string_view id);
+// Whether `id` names a person, as opposed to a user group or a channel.
+[[nodiscard]] inline bool is_user_id(std::string_view id) {
+  return id.starts_with('U') || id.starts_with('W');
+}
 
 // Rejects a team, channel or user id that cannot be part of a key.
 [[nodiscard]] std::optional<Rejection> validate_ids(const SlashCommand& command);

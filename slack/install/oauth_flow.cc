@@ -127,7 +127,7 @@ RouteResponse OAuthFlow::store(const ApiOutcome& outcome, const Tenant& tenant, 
   const nlohmann::json& source = for_user ? child(response, "authed_user") : response;
   const Account account =
       for_user ? Account{workspaces_.installation_of(tenant), string_at(source, "id")}
-               : Account{tenant.organization_wide ? tenant.enterprise : tenant.team};
+               : Account{tenant.installation()};
   const OAuthToken token = read_token(source, outcome.date.value_or(context_.slack_time()));
   if (token.access.empty() || !is_slack_id(account.installation) || !is_slack_id(account.user)) {
     return try_again(502, "Slack did not return a token");

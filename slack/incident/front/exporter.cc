@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "slack/inbound/slash_command.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/postmortem.h"
 #include "slack/text/json_reader.h"
@@ -50,7 +51,7 @@ crdt::Result<std::string> Exporter::render(Job& job) {
   const NameOf name_of = [&job](std::string_view named) {
     const auto known = job.names.find(named);
     if (known != job.names.end()) return known->second;
-    const bool wanted = named == job.channel || named.find_first_of("UW") == 0;
+    const bool wanted = named == job.channel || is_user_id(named);
     if (wanted && job.unnamed.size() < kNamesMax) job.unnamed.emplace(named);
     return std::string();
   };

@@ -7,6 +7,7 @@
 #include "slack/incident/model/notice_record.h"
 #include "slack/incident/view/home.h"
 #include "slack/incident/view/phrases.h"
+#include "slack/outbound/user_info.h"
 #include "slack/text/json_reader.h"
 
 namespace slack::incident {
@@ -21,8 +22,7 @@ constexpr std::size_t kHomeDocumentsMax = 100;
 
 void HomePublisher::publish(const Tenant& tenant, const std::string& user) {
   if (!shared_.calls_slack) return;
-  const std::string& installation = tenant.organization_wide ? tenant.enterprise : tenant.team;
-  list_channels(std::make_shared<Job>(Job{tenant, user, installation}), "");
+  list_channels(std::make_shared<Job>(Job{tenant, user, tenant.installation()}), "");
 }
 
 void HomePublisher::list_channels(const JobPtr& job, const std::string& cursor) {
@@ -63,11 +63,10 @@ void HomePublisher::check_guest(const JobPtr& job) {
   }
   if (job->outside.empty()) return draw(*job);
   const auto on_user = [this, job](const ApiOutcome& outcome) {
-    const nlohmann::json user = child(outcome.json(), "user");
-    const bool full_member = outcome.verdict == ApiVerdict::kDone &&
-                             !true_at(user, "is_restricted") &&
-                             !true_at(user, "is_ultra_restricted") && !true_at(user, "is_stranger");
-    if (!full_member) job->outside.clear();
+    if (outcome.verdict != ApiVerdict::kDone ||
+        is_outsider(child(outcome.json(), "user"), job->tenant)) {
+      job->outside.clear();
+    }
     check_next_channel(job);
   };
   context_.call_soon({job->installation, kUserInfo}, json_text({{"user", job->user}}), on_user);

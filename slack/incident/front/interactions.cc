@@ -10,6 +10,7 @@
 #include "slack/incident/front/respond.h"
 #include "slack/incident/notify/message_fetcher.h"
 #include "slack/outbound/block_kit.h"
+#include "slack/outbound/block_limits.h"
 #include "slack/text/json_reader.h"
 
 namespace slack::incident {
@@ -70,7 +71,8 @@ void bind_buttons(Message& reply, const std::string& channel) {
       press.channel = channel;
       button.value = encode(press);
     }
-    std::erase_if(block.buttons, [](const Button& one) { return one.value.size() > 2000; });
+    std::erase_if(block.buttons,
+                  [](const Button& one) { return one.value.size() > kButtonValueCharsMax; });
   }
   std::erase_if(reply.blocks, [](const Block& block) {
     return block.kind == BlockKind::kActions && block.buttons.empty();

@@ -21,10 +21,6 @@ struct Link {
 std::string link_key(const std::string& channel) { return std::string(kLinkKeyPrefix) + channel; }
 std::string grid_key(const Tenant& tenant) { return "grid/" + tenant.enterprise; }
 
-const std::string& installation_id(const Tenant& tenant) {
-  return tenant.organization_wide ? tenant.enterprise : tenant.team;
-}
-
 std::set<std::string> link_scopes(const Tenant& tenant) {
   std::set<std::string> scopes{tenant.team, tenant.enterprise};
   std::erase_if(scopes, [](const std::string& scope) { return !is_slack_id(scope); });
@@ -57,7 +53,7 @@ std::vector<Link> read_links(const crdt::Document& document) {
 // installations. If there is none, returns the default.
 std::vector<ChannelId> incidents_of(FeatureContext& context, const Tenant& tenant,
                                     const std::string& channel) {
-  const ChannelId own{installation_id(tenant), channel};
+  const ChannelId own{tenant.installation(), channel};
   const crdt::Document links = read_or_empty(context, link_key(channel));
   const bool on_grid = is_slack_id(tenant.enterprise);
   if (links.empty() && !on_grid) return {own};
@@ -104,7 +100,7 @@ bool write_address(FeatureContext& context, const ChannelId& incident, const Cha
 void update_installation(FeatureContext& context, const ChannelId& incident, const Tenant& tenant) {
   const auto document = context.document(incident.incident_key());
   const auto address = document ? read_incident(**document, incident).channel : std::nullopt;
-  const std::string& own = installation_id(tenant);
+  const std::string& own = tenant.installation();
   if (!address || address->installation == own) return;
   const TokenStore tokens(context);
   const bool replaced =
@@ -159,7 +155,7 @@ bool move_incident(FeatureContext& context, const ChannelId& incident, const Ten
                    const std::string& channel) {
   // The lowest rank puts it before an incident that a command in the channel has begun meanwhile.
   if (!write_links(context, tenant, channel, {incident}, crdt::kLowestRank) ||
-      !write_address(context, incident, {installation_id(tenant), channel})) {
+      !write_address(context, incident, {tenant.installation(), channel})) {
     return false;
   }
   claim_channel(context, tenant, channel);

@@ -5,6 +5,7 @@
 #include "slack/feature/packed.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/model/links.h"
+#include "slack/outbound/user_info.h"
 #include "slack/text/json_reader.h"
 
 namespace slack::incident {
@@ -32,19 +33,11 @@ std::string with_workspace(nlohmann::json arguments, const Turn& turn,
 }
 
 // Guests and people from another organization cannot create channels themselves either.
-bool is_outsider(const nlohmann::json& user, const ChannelRequest& request) {
-  const std::string team = string_at(user, "team_id");
-  const std::string enterprise = string_at(child(user, "enterprise_user"), "enterprise_id");
-  const bool foreign = !team.empty() && team != request.team &&
-                       (enterprise.empty() || enterprise != request.enterprise);
-  return foreign || true_at(user, "is_stranger") || true_at(user, "is_restricted") ||
-         true_at(user, "is_ultra_restricted");
-}
-
 void propose_creator_check(Turn& turn, const ChannelRequest& request) {
   const auto on_result = [handle = turn.handle, request](const ApiOutcome& outcome) {
     if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
-    handle.memory.creator_checked = !is_outsider(child(outcome.json(), "user"), request);
+    handle.memory.creator_checked =
+        !is_outsider(child(outcome.json(), "user"), {request.team, request.enterprise});
     if (handle.memory.creator_checked) return;
     give_up_channel(handle, {ApiVerdict::kRefused, "user_is_restricted"});
   };

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "slack/inbound/signature.h"
+#include "slack/inbound/slash_command.h"
 #include "slack/incident/model/messages.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/text/json_reader.h"
@@ -17,8 +18,6 @@ constexpr std::chrono::seconds kLateAfter{30};       // A digest says so if it i
 constexpr std::string_view kReminderKind = "reminder";
 
 using Batch = std::vector<const Notice*>;
-
-bool is_user_id(std::string_view id) { return id.starts_with('U') || id.starts_with('W'); }
 
 // Whether another attempt could not succeed either.
 bool is_undeliverable(const Delivery& delivery, const ApiOutcome& outcome) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/inbound/slash_command.h"
 #include "slack/incident/notify/courier.h"
 #include "slack/incident/view/narrate.h"
 #include "slack/incident/view/phrases.h"
@@ -9,8 +10,6 @@
 
 namespace slack::incident {
 namespace {
-
-bool is_person(std::string_view user) { return user.starts_with('U') || user.starts_with('W'); }
 
 // The user or group whom the event gives something to do.
 std::string_view appointee_of(const Event& event) {
@@ -170,7 +169,7 @@ std::set<std::string> audiences_of(const Activity& activity) {
   for (const Event& event : activity.events) {
     if (!channel_emoji(event).empty()) audiences.insert("");
     for (const std::string_view user : {appointee_of(event), std::string_view(event.displaced)}) {
-      if (is_person(user) && user != activity.actor) audiences.emplace(user);
+      if (is_user_id(user) && user != activity.actor) audiences.emplace(user);
     }
   }
   return audiences;
@@ -228,7 +227,7 @@ void collect_conflicts(Turn& turn, std::vector<Notice>& notices) {
     if (!conflict.id.task.empty() && !find_task(turn.document, conflict.id.task)) continue;
     for (const crdt::Leaf* rival : conflict.field.rivals) {
       const std::string& author = rival->stamp.author;
-      if (!is_person(author) || turn.document.winner(left_path(author)) != nullptr) continue;
+      if (!is_user_id(author) || turn.document.winner(left_path(author)) != nullptr) continue;
       const Collision collision{conflict.id, value_of(turn.document, conflict.id, *rival),
                                 value_of(turn.document, conflict.id, shown), shown.stamp.author,
                                 true};
@@ -245,7 +244,7 @@ void collect_obstacles(Turn& turn, std::vector<Notice>& notices) {
   const NoticeRecord& record = turn.record;
   const auto tell = [&](std::string_view what, std::string_view user, crdt::WallTime since,
                         std::string text) {
-    if (!is_person(user) || since < turn.now - kNoticeLifetime) return;
+    if (!is_user_id(user) || since < turn.now - kNoticeLifetime) return;
     notices.push_back({notice_id({what, user}), std::string(user), since, false,
                        [text = std::move(text)](MessageBuilder& out) { return out.line(text); }});
   };

@@ -155,7 +155,7 @@ std::optional<FormState> decode_form_state(std::string_view metadata) {
       string_at(*json, "people"),
       true_at(*json, "home")};
   const Tenant& tenant = state.tenant;
-  if (!is_slack_id(tenant.organization_wide ? tenant.enterprise : tenant.team) ||
+  if (!is_slack_id(tenant.installation()) ||
       (state.channel.empty() ? state.kind != FormKind::kDeclare : !is_slack_id(state.channel))) {
     return std::nullopt;
   }
