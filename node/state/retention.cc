@@ -1,4 +1,5 @@
 #include "node/state/retention.h"
+#include "slack/text/calendar.h"
 
 namespace node {
 
@@ -8,12 +9,8 @@ std::optional<crdt::WallTime> slack_time(const SlackClock& clock, const crdt::No
 }
 
 std::string date_text(crdt::WallTime time) {
-  using std::chrono::sys_days;
   const auto days = std::chrono::floor<std::chrono::days>(time.time_since_epoch());
-  const std::chrono::year_month_day date{sys_days(days)};
-  const auto two = [](unsigned number) { return std::to_string(100 + number).substr(1); };
-  return std::to_string(static_cast<int>(date.year())) + "-" +
-         two(static_cast<unsigned>(date.month())) + "-" + two(static_cast<unsigned>(date.day()));
+  return slack::date_text(std::chrono::sys_days(days));
 }
 
 }  // namespace node

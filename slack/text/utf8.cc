@@ -65,4 +65,11 @@ std::string to_valid_utf8(std::string_view text) {
   return out;
 }
 
+void append_code_point(std::string& text, char32_t point) {
+  constexpr char32_t kLeadBits[] = {0x00, 0xC0, 0xE0, 0xF0};
+  int trailing = (point >= 0x80) + (point >= 0x800) + (point >= 0x10000);
+  text += static_cast<char>(kLeadBits[trailing] | (point >> (6 * trailing)));
+  while (trailing-- > 0) text += static_cast<char>(0x80 | ((point >> (6 * trailing)) & 0x3F));
+}
+
 }  // namespace slack

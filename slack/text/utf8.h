@@ -32,4 +32,7 @@ struct CodePoint {
 // Valid UTF-8: what is not becomes U+FFFD, the rest stays.
 [[nodiscard]] std::string to_valid_utf8(std::string_view text);
 
+// REQUIRES a Unicode scalar value.
+void append_code_point(std::string& text, char32_t point);
+
 }  // namespace slack

@@ -8,10 +8,10 @@
 #include <memory>
 #include <string>
 
-#include "crdt/base/number_in.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/plural.h"
 #include "node/cli/common/wait_options.h"
+#include "slack/text/calendar.h"
 
 namespace node::cli {
 namespace {
@@ -42,17 +42,8 @@ cluster that is restored whole from one, or another cluster that imports one, ha
 
 // The first second of a day, "2026-01-31", in UTC.
 crdt::Result<std::int64_t> first_second_of(const std::string& date) {
-  const std::string_view text = date;
-  if (text.size() == 10 && text[4] == '-' && text[7] == '-') {
-    const auto year = crdt::number_in<int>(text.substr(0, 4));
-    const auto month = crdt::number_in<unsigned>(text.substr(5, 2));
-    const auto day = crdt::number_in<unsigned>(text.substr(8));
-    if (year && month && day) {
-      const std::chrono::year_month_day when{std::chrono::year(*year), std::chrono::month(*month),
-                                             std::chrono::day(*day)};
-      const auto seconds = std::chrono::sys_seconds(std::chrono::sys_days(when));
-      if (when.ok() && *year >= 1970) return seconds.time_since_epoch().count();
-    }
+  if (const auto day = slack::parse_date(date)) {
+    return std::chrono::sys_seconds(*day).time_since_epoch().count();
   }
   return crdt::Error("\"" + date + "\" is no date; write it as 2026-01-31");
 }

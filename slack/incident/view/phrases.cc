@@ -6,13 +6,12 @@
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/ascii.h"
+#include "slack/text/calendar.h"
 
 namespace slack::incident {
 namespace {
 
 constexpr std::size_t kWordCharsMax = 80;  // Of a name or a status. Slack's limit for names.
-
-std::string two_digits(std::int64_t number) { return std::to_string(100 + number % 100).substr(1); }
 
 }  // namespace
 
@@ -80,12 +79,7 @@ std::string duration_text(crdt::WallClock::duration duration) {
 std::string utc_text(crdt::WallTime time) {
   const std::chrono::sys_seconds at{std::chrono::seconds(unix_seconds(time))};
   const auto day = std::chrono::floor<std::chrono::days>(at);
-  const std::chrono::year_month_day date(day);
-  const std::int64_t second = (at - day).count();
-  return std::to_string(static_cast<int>(date.year())) + '-' +
-         two_digits(static_cast<unsigned>(date.month())) + '-' +
-         two_digits(static_cast<unsigned>(date.day())) + ' ' + two_digits(second / 3600) + ':' +
-         two_digits(second / 60 % 60) + ':' + two_digits(second % 60);
+  return date_text(day) + ' ' + clock_text(at - day);
 }
 
 std::string local_time(crdt::WallTime time, std::string_view format) {

@@ -6,6 +6,7 @@
 
 #include "slack/persona/input/typed_text.h"
 #include "slack/text/ascii.h"
+#include "slack/text/utf8.h"
 
 namespace slack::persona {
 namespace {

@@ -40,13 +40,6 @@ std::u32string to_code_points(std::string_view text) {
   return points;
 }
 
-void append_code_point(std::string& text, char32_t point) {
-  constexpr char32_t kLeadBits[] = {0x00, 0xC0, 0xE0, 0xF0};
-  int trailing = (point >= 0x80) + (point >= 0x800) + (point >= 0x10000);
-  text += static_cast<char>(kLeadBits[trailing] | (point >> (6 * trailing)));
-  while (trailing-- > 0) text += static_cast<char>(0x80 | ((point >> (6 * trailing)) & 0x3F));
-}
-
 std::string code_point_digits(char32_t point) {
   std::string digits;
   for (; point != 0 || digits.size() < 4; point >>= 4) digits += "0123456789ABCDEF"[point & 15];

@@ -17,9 +17,6 @@ namespace slack::persona {
 // Invalid bytes become U+FFFD.
 [[nodiscard]] std::u32string to_code_points(std::string_view text);
 
-// REQUIRES a Unicode scalar value.
-void append_code_point(std::string& text, char32_t point);
-
 // At least four hexadecimal digits in upper case, as written after "U+".
 [[nodiscard]] std::string code_point_digits(char32_t point);
 

@@ -3,15 +3,16 @@
 #pragma once
 
 #include <cstddef>
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "crdt/base/result.h"
 
-namespace slack::persona {
+namespace slack {
 
-inline constexpr std::size_t kJsonFileDepthMax = 16;  // users.json needs 4.
+inline constexpr std::size_t kJsonFileDepthMax = 16;  // No file format needs more than 6.
 
 struct JsonNode {
   enum class Type { kNull, kBoolean, kNumber, kString, kArray, kObject };
@@ -27,5 +28,7 @@ struct JsonNode {
 
 // Accepts UTF-8 and UTF-16, with or without a byte order mark.
 [[nodiscard]] crdt::Result<JsonNode> read_json_file(std::string_view bytes);
+// Like read_json_file(), but returns all values. Refuses a repeated key outside arrays.
+[[nodiscard]] crdt::Result<nlohmann::json> parse_json_file(std::string_view bytes);
 
-}  // namespace slack::persona
+}  // namespace slack

@@ -1,13 +1,14 @@
-#include "slack/persona/input/json_file.h"
+#include "slack/text/json_file.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <utility>
 
-#include "slack/persona/input/typed_text.h"
+#include "slack/text/ascii.h"
 #include "slack/text/utf8.h"
 
-namespace slack::persona {
+namespace slack {
 namespace {
 
 // An error about the character that follows `before`.
@@ -62,7 +63,7 @@ crdt::Result<std::string> decode_json_text(std::string_view bytes) {
 std::string_view syntax_error_cause(std::string_view before, std::string_view rest,
                                     std::string_view message) {
   if (rest.empty()) return "the file ends too early";
-  if ((rest[0] == '}' || rest[0] == ']') && trim_typed(before).ends_with(',')) {
+  if ((rest[0] == '}' || rest[0] == ']') && trim(before).ends_with(',')) {
     return "remove the comma before this bracket";
   }
   if (rest[0] == '/' || rest[0] == '#') return "comments are not allowed";
@@ -145,6 +146,16 @@ class JsonNodeBuilder {
   crdt::Error error_;
 };
 
+crdt::Result<void> refuse_duplicate_keys(const JsonNode& node, const std::string& path) {
+  std::set<std::string_view> keys;
+  for (const JsonNode& member : node.members) {
+    const std::string inner = path + '.' + member.key;
+    if (!keys.insert(member.key).second) return crdt::Error(inner + ": the key appears twice");
+    if (auto checked = refuse_duplicate_keys(member, inner); !checked) return checked;
+  }
+  return {};
+}
+
 }  // namespace
 
 std::string_view JsonNode::type_name() const {
@@ -156,8 +167,15 @@ std::string_view JsonNode::type_name() const {
 crdt::Result<JsonNode> read_json_file(std::string_view bytes) {
   const auto text = decode_json_text(bytes);
   if (!text) return text.error();
-  if (trim_typed(*text).empty()) return crdt::Error("the file is empty");
+  if (trim(*text).empty()) return crdt::Error("the file is empty");
   return JsonNodeBuilder(*text).build();
 }
 
-}  // namespace slack::persona
+crdt::Result<nlohmann::json> parse_json_file(std::string_view bytes) {
+  const auto root = read_json_file(bytes);
+  if (!root) return root.error();
+  if (const auto checked = refuse_duplicate_keys(*root, "$"); !checked) return checked.error();
+  return {boost::system::in_place_value, nlohmann::json::parse(decode_json_text(bytes).value())};
+}
+
+}  // namespace slack

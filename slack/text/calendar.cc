@@ -1,0 +1,49 @@
+#include "slack/text/calendar.h"
+
+#include "crdt/base/number_in.h"
+
+namespace slack {
+namespace {
+
+std::string two_digits(std::int64_t number) { return std::to_string(100 + number % 100).substr(1); }
+
+}  // namespace
+
+std::string date_text(std::chrono::sys_days day) {
+  const std::chrono::year_month_day date(day);
+  return std::to_string(static_cast<int>(date.year())) + '-' +
+         two_digits(static_cast<unsigned>(date.month())) + '-' +
+         two_digits(static_cast<unsigned>(date.day()));
+}
+
+std::string clock_text(std::chrono::seconds since_midnight) {
+  const std::int64_t second = since_midnight.count();
+  return two_digits(second / 3600) + ':' + two_digits(second / 60 % 60) + ':' +
+         two_digits(second % 60);
+}
+
+std::optional<std::chrono::sys_days> parse_date(std::string_view text) {
+  if (text.size() != 10 || text[4] != '-' || text[7] != '-') return std::nullopt;
+  const auto year = crdt::number_in<std::uint16_t>(text.substr(0, 4));
+  const auto month = crdt::number_in<unsigned>(text.substr(5, 2));
+  const auto day = crdt::number_in<unsigned>(text.substr(8, 2));
+  if (!year || !month || !day || *year < 1970) return std::nullopt;
+  const auto date = std::chrono::year(*year) / std::chrono::month(*month) / std::chrono::day(*day);
+  return date.ok() ? std::optional<std::chrono::sys_days>(date) : std::nullopt;
+}
+
+std::optional<std::chrono::seconds> parse_clock(std::string_view text) {
+  const std::size_t colon = text.find(':');
+  if (colon != 1 && colon != 2) return std::nullopt;
+  const std::string_view rest = text.substr(colon + 1);
+  if (rest.size() != 2 && (rest.size() != 5 || rest[2] != ':')) return std::nullopt;
+  const auto hour = crdt::number_in<unsigned>(text.substr(0, colon));
+  const auto minute = crdt::number_in<unsigned>(rest.substr(0, 2));
+  const auto second = crdt::number_in<unsigned>(rest.size() == 2 ? "0" : rest.substr(3));
+  if (!hour || !minute || !second || *hour > 23 || *minute > 59 || *second > 59) {
+    return std::nullopt;
+  }
+  return std::chrono::hours(*hour) + std::chrono::minutes(*minute) + std::chrono::seconds(*second);
+}
+
+}  // namespace slack

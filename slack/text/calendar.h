@@ -1,0 +1,21 @@
+// Dates and times of day as ISO 8601 writes them.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace slack {
+
+// "2026-03-01".
+[[nodiscard]] std::string date_text(std::chrono::sys_days day);
+// "14:05:09". REQUIRES less than a day.
+[[nodiscard]] std::string clock_text(std::chrono::seconds since_midnight);
+
+// Parses "2026-03-01". Accepts the years 1970 to 9999.
+[[nodiscard]] std::optional<std::chrono::sys_days> parse_date(std::string_view text);
+// Parses "9:05", "14:05" or "14:05:09".
+[[nodiscard]] std::optional<std::chrono::seconds> parse_clock(std::string_view text);
+
+}  // namespace slack
