@@ -12,23 +12,23 @@ constexpr std::string_view kAnyFeature = "slack/*";
 // A file may include headers of its own folder and of earlier ones. may_include() adds exceptions.
 // clang-format off
 const std::vector<std::string_view> kFolderOrder = {
-    "crdt/base", "crdt/document", "crdt/types", "crdt/codec", "crdt/repository",
+    "crdt/base", "crdt/monoid", "crdt/document", "crdt/types", "crdt/codec", "crdt/repository",
 
     "gossip/crypto", "gossip/protocol", "gossip/swim", "gossip/roster", "gossip/sync",
     "gossip/peer",
 
     "slack/text", "slack/inbound", "slack/outbound", "slack/feature",
     "slack/incident/grammar", "slack/incident/settings", "slack/incident/model",
-    "slack/incident/change", "slack/incident/view", "slack/incident/board",
-    "slack/incident/notify", "slack/incident/front", "slack/incident",
+    "slack/incident/change", "slack/incident/fold", "slack/incident/view", "slack/incident/board",
+    "slack/incident/replay", "slack/incident/notify", "slack/incident/front", "slack/incident",
     "slack/persona/input", "slack/persona/model", "slack/persona/work", "slack/persona/front",
     kAnyFeature, "slack", "slack/fake/core", "slack/fake/channels", "slack/fake",
 
     "node/core", "node/state", "node/admin", "node/replica", "node/engine", "node/os", "node/disk",
     "node/net", "node/s3", "node/picture", "node/telemetry", "node/socket", "node/config",
     "node/backup", "node/server", "node/cli/common", "node/cli/diagnose", "node/cli/cluster",
-    "node/cli/data", "node/cli/app", "node/cli/harness", "node/cli/demo", "node/cli/bench/load",
-    "node/cli/bench", "node",
+    "node/cli/data", "node/cli/app", "node/cli/models", "node/cli/harness", "node/cli/demo",
+    "node/cli/bench/load", "node/cli/bench", "node",
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
     "simulation/check", "simulation/incident", "simulation/run", "simulation/report",
