@@ -131,7 +131,7 @@ muster_library(replica "${replica_sources}" gossip slack absl::btree absl::flat_
 # The store on disk and the operating system wrappers. The simulator links them too.
 muster_sources(lmdb_sources node/os node/disk)
 muster_library(lmdb_store "${lmdb_sources}" replica PkgConfig::LMDB PkgConfig::SECCOMP
-               spdlog::spdlog Threads::Threads)
+               spdlog::spdlog Threads::Threads absl::time)
 
 # Picture conversion, without I/O. Unlike node, it stays optimized under a sanitizer.
 muster_sources(codec_sources node/picture)

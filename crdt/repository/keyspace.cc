@@ -69,6 +69,7 @@ Bytes log_begin() { return "l"; }
 Bytes log_end() { return "m"; }
 Bytes cursor(BytesView peer) { return join('c', peer); }
 Bytes feature_cursor(std::string_view feature) { return join('f', feature); }
+Bytes local_rows(std::string_view owner) { return join('m', owner).append(1, '\0'); }
 Bytes cursors_end() { return "d"; }
 Bytes run(std::uint64_t ordinal, std::uint64_t first_seq, std::uint64_t run) {
   return join('u', big_endian(ordinal) + big_endian(first_seq) + big_endian(run));

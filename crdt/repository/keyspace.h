@@ -13,6 +13,7 @@
 //   q                                      that the digest is to be counted; absent where it is
 //   x <document key>                       that the document was found damaged
 //   f <feature name>                       the log row up to which a feature has finished its work
+//   m <owner> 00 <key>                     local data that can be rebuilt (local_rows.h)
 //
 // Shape    the header lies behind the handled marks and before the tasks ("t/..."), so that what
 //          one command changes lies on few pages. Marks are named by their dots, so that those
@@ -50,6 +51,7 @@ inline constexpr std::size_t kDocumentKeyBytesMax = 200;  // LMDB keys end at 51
 [[nodiscard]] Bytes log_end();
 [[nodiscard]] Bytes cursor(BytesView peer);
 [[nodiscard]] Bytes feature_cursor(std::string_view feature);
+[[nodiscard]] Bytes local_rows(std::string_view owner);
 [[nodiscard]] Bytes cursors_end();
 [[nodiscard]] Bytes run(std::uint64_t ordinal, std::uint64_t first_seq, std::uint64_t run);
 [[nodiscard]] Bytes runs();

@@ -4,9 +4,11 @@
 #include <chrono>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "crdt/base/instant.h"
 #include "gossip/protocol/config.h"
 #include "node/core/admin_token.h"
 #include "slack/feature/settings.h"
@@ -40,6 +42,8 @@ struct ReplicaConfig {
   RetentionConfig retention;
   bool slack_calls = false;  // Whether a bot token or OAuth is configured.
   slack::AppSettings app;
+  // Looks up a time zone. See slack::FeatureContext::utc_offset().
+  std::function<std::optional<std::chrono::seconds>(const std::string&, crdt::WallTime)> utc_offset;
   // Creates the features to run. Empty selects slack::make_features().
   std::function<std::vector<std::unique_ptr<slack::Feature>>()> make_features;
 };

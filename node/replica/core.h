@@ -41,9 +41,10 @@ struct ReplicaCore {
   crdt::ReplicaId self;
   Counters counters;
   SlackClock slack_clock;
-  crdt::WallTime newest_record{};  // Of the records inserted since this replica started.
-  crdt::Now now;                   // Of the current step.
-  Effects effects;                 // Of the current step.
+  crdt::WallTime newest_record{};            // Of the records inserted since this replica started.
+  crdt::Now now;                             // Of the current step.
+  Effects effects;                           // Of the current step.
+  crdt::Transaction* transaction = nullptr;  // Of the current step.
   crdt::Repository repository;
   std::optional<gossip::Peer> peer;  // Absent while read-only.
 

@@ -35,6 +35,10 @@ class FeatureHost final : private slack::FeatureContext {
   const slack::Vault& vault() const override { return vault_; }
   const crdt::Now& now() const override { return core_.now; }
   crdt::WallTime slack_time() const override;
+  std::optional<std::chrono::seconds> utc_offset(const std::string& zone,
+                                                 crdt::WallTime time) const override {
+    return core_.config.utc_offset ? core_.config.utc_offset(zone, time) : std::nullopt;
+  }
   crdt::Result<const crdt::Document*> document(const std::string& key) override;
   crdt::Result<crdt::Document> copy_of(const std::string& key) override;
   std::vector<std::string> document_keys(std::string_view prefix, std::string_view after,
@@ -45,6 +49,12 @@ class FeatureHost final : private slack::FeatureContext {
                                   const slack::RecordVisitor& visit) override {
     return core_.repository.scan_records(prefix, visit, first);
   }
+  crdt::Result<void> scan_log(std::uint64_t row, const slack::LogVisitor& visit) override {
+    return core_.repository.scan_log(row, visit);
+  }
+  const crdt::Horizon& horizon() const override { return core_.repository.horizon(); }
+  crdt::LocalRows local_rows() override { return {*core_.transaction, manifest_.name}; }
+  bool read_only() const override { return core_.read_only(); }
   crdt::Result<crdt::Edit> edit(const std::string& key,
                                 const slack::RequestOrigin& origin) override;
   bool commit(const crdt::Change& change) override;

@@ -22,7 +22,7 @@ bool FeatureRoutes::serve(const HttpRequest& http) {
   for (const auto& host : hosts_) {
     for (const slack::Route& route : host->manifest().routes) {
       const bool is_public = route.access == slack::Access::kPublic;
-      if (route.path != path || is_public != (http.listener == Listener::kPublic)) continue;
+      if (!route.matches(path) || is_public != (http.listener == Listener::kPublic)) continue;
       allowed = route.method;
       if (route.method != http.method) continue;
       dispatch(*host, route, http);
@@ -48,10 +48,12 @@ void FeatureRoutes::dispatch(FeatureHost& host, const slack::Route& route,
     return respond(slack::error_response(503, "this peer cannot store changes; try another one"));
   }
   const std::string_view target = http.target;
-  const auto query =
-      slack::Form::parse(target.substr(std::min(route.path.size() + 1, target.size())));
+  const std::string_view path = target.substr(0, target.find('?'));
+  const auto query = slack::Form::parse(target.substr(std::min(path.size() + 1, target.size())));
   if (!query) return respond(slack::error_response(400, "invalid query: " + query.error().message));
-  host.serve(http.uuid, {route, *query, bearer_token(http.authorization), http.cookie, http.body},
+  host.serve(http.uuid,
+             {route, *query, bearer_token(http.authorization), http.cookie, http.body,
+              path.substr(route.path.size())},
              respond);
 }
 

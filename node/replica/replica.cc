@@ -36,6 +36,7 @@ class Replica::Impl {
 
   Effects step(const Now& now, crdt::Transaction& txn, const Event& event) {
     core_.now = now;
+    core_.transaction = &txn;
     core_.repository.use(txn);
     if (core_.peer) core_.peer->tell_wall(now.wall);
     std::visit([&](const auto& kind) { on(now, kind); }, event);

@@ -16,6 +16,7 @@
 #include "node/os/entropy.h"
 #include "node/os/system_facts.h"
 #include "node/os/text_file.h"
+#include "node/os/time_zone.h"
 
 namespace node {
 
@@ -120,6 +121,7 @@ boost::system::result<std::unique_ptr<Server>, StartFailure> Server::open(const 
   Performer& performer = *server;
   ReplicaConfig replica = config.replica;
   replica.gossip.software = "muster " + std::string(kVersion);
+  replica.utc_offset = utc_offset_of;
   replica.admin_tokens = server->tokens_ = server->open_access(config.data_dir);
   replica.debug_notices = log.writes(Level::kDebug);
   server->driver_ =

@@ -14,6 +14,7 @@
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
 #include "crdt/document/edit.h"
+#include "crdt/repository/local_rows.h"
 #include "crdt/repository/repository.h"
 #include "slack/feature/picture.h"
 #include "slack/feature/sample.h"
@@ -27,6 +28,7 @@ namespace slack {
 using OnCallResult = std::function<void(const ApiOutcome&)>;
 // Returns false to end the scan.
 using RecordVisitor = std::function<bool(crdt::BytesView key, crdt::BytesView value)>;
+using LogVisitor = std::function<bool(std::uint64_t row, const crdt::LogRow& touched)>;
 using OnPicture = std::function<void(const PictureOutcome&)>;
 
 // The UUID that marks a request's log lines on all peers. Zero stands for none.
@@ -64,6 +66,9 @@ class FeatureContext {
   [[nodiscard]] virtual const crdt::Now& now() const = 0;
   // The time according to recent Slack requests, or this peer's wall clock if there were none.
   [[nodiscard]] virtual crdt::WallTime slack_time() const = 0;
+  // The offset of an IANA time zone at `time`. Returns nothing if this peer does not know the zone.
+  [[nodiscard]] virtual std::optional<std::chrono::seconds> utc_offset(
+      const std::string& zone, crdt::WallTime time) const = 0;
 
   // Returns an empty document for an unknown key, and an error while the stored one is corrupt.
   // The pointer is valid until the next document(), edit(), update() or commit().
@@ -82,6 +87,14 @@ class FeatureContext {
   [[nodiscard]] virtual crdt::Result<void> scan_records(crdt::BytesView prefix,
                                                         crdt::BytesView first,
                                                         const RecordVisitor& visit) = 0;
+  // Visits the log rows after `row`, in order. `visit` must not use the store.
+  [[nodiscard]] virtual crdt::Result<void> scan_log(std::uint64_t row, const LogVisitor& visit) = 0;
+  // The cutoffs below which records have expired or been purged.
+  [[nodiscard]] virtual const crdt::Horizon& horizon() const = 0;
+  // This feature's unreplicated rows, for data that it can rebuild.
+  [[nodiscard]] virtual crdt::LocalRows local_rows() = 0;
+  // Whether the store refuses changes, for example because the disk is full.
+  [[nodiscard]] virtual bool read_only() const = 0;
 
   // Starts an edit on behalf of a request. The edit is valid as long as a document() pointer, so
   // read other documents first.

@@ -23,9 +23,14 @@ enum class Access {
 
 struct Route {
   std::string_view method;
-  std::string_view path;
+  std::string_view path;  // If it ends with '/', it takes any longer path.
   Access access = Access::kOperator;
   std::string_view description{};  // Shown in the admin API's index.
+
+  [[nodiscard]] bool matches(std::string_view asked) const {
+    return path.ends_with('/') ? asked.size() > path.size() && asked.starts_with(path)
+                               : asked == path;
+  }
 };
 
 // Valid only during Feature::serve().
@@ -35,6 +40,7 @@ struct RouteRequest {
   std::string_view bearer_token;
   std::string_view cookies;
   std::string_view body;
+  std::string_view rest{};  // What follows the route's path, not decoded.
 };
 
 struct RouteResponse {

@@ -29,4 +29,10 @@ inline constexpr char kTimelineKind = 't';
   return key.substr(1, key.find('\0') - 1);
 }
 
+// Returns the second within a timeline key, or the epoch if the key is malformed.
+[[nodiscard]] inline crdt::WallTime timeline_time(crdt::BytesView key) {
+  const auto id = crdt::ksuid_from_bytes(key.substr(key.find('\0') + 1));
+  return id ? crdt::time_of(*id) : crdt::WallTime{};
+}
+
 }  // namespace slack

@@ -169,6 +169,8 @@ json Users::user_json(const SlackUser& user) const {
            {"is_bot", false},
            {"is_restricted", user.guest},
            {"is_ultra_restricted", false},
+           {"tz", user.time_zone},
+           {"tz_offset", user.utc_offset.count()},
            {"updated", unix_seconds(user.updated)},
            {"profile", profile_json(user)}};
   if (setup_.enterprise.empty()) return out;

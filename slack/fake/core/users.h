@@ -26,6 +26,8 @@ struct SlackUser {
   bool guest = false;
   std::string handle{};     // The user name. Empty selects the id in lower case.
   std::string real_name{};  // Empty selects "User " and the id.
+  std::string time_zone = "Etc/UTC";
+  std::chrono::seconds utc_offset{0};
 };
 
 class Users {
