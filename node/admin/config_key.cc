@@ -6,7 +6,7 @@
 #include "crdt/document/edit.h"
 #include "crdt/document/state_hash.h"
 #include "crdt/types/mv_register.h"
-#include "slack/incident/settings/settings.h"
+#include "slack/incident/config_keys.h"
 #include "slack/text/ascii.h"
 #include "slack/text/exact_json.h"
 

@@ -8,6 +8,7 @@
 #include "slack/incident/front/message_events.h"
 #include "slack/incident/model/links.h"
 #include "slack/incident/notify/feature.h"
+#include "slack/incident/replay/feature.h"
 
 namespace slack::incident {
 namespace {
@@ -107,6 +108,9 @@ void add_features(Features& features) {
   features.push_back(std::make_unique<IncidentFeature>(shared));
   features.push_back(make_board_feature());
   features.push_back(make_notice_feature(shared));
+  auto models = std::make_unique<ModelFeature>();
+  shared->models = &models->models();
+  features.push_back(std::move(models));
 }
 
 std::unique_ptr<Feature> make_feature() {

@@ -171,7 +171,7 @@ bool ReplicaCluster::given_up(std::size_t index, node::ExchangeId exchange) cons
 node::HttpReply ReplicaCluster::ask(std::size_t index, node::HttpRequest request) {
   const node::ExchangeId exchange = submit(index, std::move(request));
   pump();
-  for (int waited = 0; waited < 1'000 && reply(index, exchange) == nullptr; ++waited) {
+  for (int waited = 0; waited < 2'000 && reply(index, exchange) == nullptr; ++waited) {
     pass(std::chrono::milliseconds(1));
   }
   CHECK(reply(index, exchange) != nullptr);

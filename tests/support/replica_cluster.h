@@ -88,7 +88,7 @@ class ReplicaCluster {
   // The client of this exchange was told to try again: it will get no answer.
   [[nodiscard]] bool given_up(std::size_t node, node::ExchangeId exchange) const;
 
-  // Submits it and lets up to a second go by until it is answered.
+  // Submits it and lets up to two seconds go by until it is answered.
   node::HttpReply ask(std::size_t node, node::HttpRequest request);
   std::string ask(std::size_t node, const SignedCommand& command);
   std::string type(std::size_t node, const std::string& text, const std::string& user = "U1",

@@ -1,5 +1,6 @@
 #include "slack/incident/front/commands.h"
 
+#include "slack/incident/front/look_back.h"
 #include "slack/incident/front/modals.h"
 #include "slack/incident/front/new_channel.h"
 #include "slack/incident/front/respond.h"
@@ -51,6 +52,8 @@ Outcome run_text(Session& session, std::string_view text, bool quiet) {
   if (const auto* command = std::get_if<Export>(&first); command && calls_slack) {
     return start_export(session, *command);
   }
+  if (const auto* past = std::get_if<ShowPast>(&first)) return show_past(session, *past);
+  if (const auto* stats = std::get_if<ShowStats>(&first)) return show_stats(session, *stats);
   return command_outcome(sender, situation, session.edit(), commands);
 }
 

@@ -9,9 +9,18 @@
 #include "slack/incident/change/draft.h"
 #include "slack/incident/front/exporter.h"
 #include "slack/incident/front/home_publisher.h"
+#include "slack/incident/front/pending.h"
 #include "slack/incident/notify/shared.h"
+#include "slack/incident/replay/queries.h"
 
 namespace slack::incident {
+
+// What Slack says about the sender of a request.
+struct UserFacts {
+  std::string time_zone;
+  std::chrono::seconds utc_offset{0};  // At present.
+  bool outsider = false;
+};
 
 // The parts of the incident feature that outlive a request.
 struct Services {
@@ -22,6 +31,8 @@ struct Services {
   Shared& shared;
   Exporter exporter{context, shared};
   HomePublisher home{context, shared};
+  Pending<crdt::Result<UserFacts>> users;
+  Pending<StatsResult> stats;
 };
 
 class Session {

@@ -33,6 +33,8 @@ struct VerbNamer {
   std::string_view operator()(const Snooze&) const { return "snooze"; }
   std::string_view operator()(const List&) const { return "list"; }
   std::string_view operator()(const ShowTask&) const { return "show"; }
+  std::string_view operator()(const ShowPast&) const { return "at"; }
+  std::string_view operator()(const ShowStats&) const { return "stats"; }
   std::string_view operator()(const OpenForm&) const { return "form"; }
   std::string_view operator()(const Export&) const { return "export"; }
   std::string_view operator()(const Help&) const { return "help"; }

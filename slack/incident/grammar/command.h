@@ -31,6 +31,7 @@ inline constexpr std::size_t kRefsMax = 20;      // An incident has 12 to 24 tas
 inline constexpr std::size_t kUsersMax = 20;     // More belong in a user group.
 inline constexpr std::size_t kCommandsMax = 20;  // Lines in one message.
 inline constexpr std::chrono::hours kSnoozeMax{24 * 7};
+inline constexpr std::chrono::days kLookBackMax{36'500};  // For `at` and `stats`.
 
 inline constexpr std::string_view kMe = "me";
 
@@ -167,6 +168,23 @@ struct ShowTimeline {
   bool operator==(const ShowTimeline&) const = default;
 };
 
+// `at`: the board as it was. Either `ago` or `clock` is set.
+struct ShowPast {
+  std::optional<std::chrono::minutes> ago{};
+  std::optional<std::chrono::seconds> clock{};  // Since midnight.
+  std::optional<std::chrono::sys_days> date{};
+  std::optional<int> days_back{};  // 0 for "today" and 1 for "yesterday".
+  bool utc = false;                // Otherwise the time is in the sender's zone.
+
+  bool operator==(const ShowPast&) const = default;
+};
+
+struct ShowStats {
+  std::chrono::days period{30};  // Zero for all incidents.
+
+  bool operator==(const ShowStats&) const = default;
+};
+
 enum class Report {
   kOverview,  // The incident and its open tasks: the empty command, and `status`.
   kPlaybooks,
@@ -222,7 +240,7 @@ struct Ask {
 
 using Command = std::variant<Show, Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare,
                              SetIncident, ReopenIncident, SetRole, Snooze, List, ShowTask,
-                             ShowTimeline, OpenForm, Export, Help, Ask>;
+                             ShowTimeline, ShowPast, ShowStats, OpenForm, Export, Help, Ask>;
 
 [[nodiscard]] std::string to_text(const TaskRef& task);
 // Parses "3", "#3", "7b" or "7b-3f2a".

@@ -87,8 +87,7 @@ std::vector<std::string> overview_lines(const std::string& prefix, const Vocabul
 std::vector<std::string> help_topics() {
   std::vector<std::string> topics;
   for (const grammar::Verb& verb : grammar::verbs()) {
-    if (verb.section != grammar::Section::kHidden)
-      grammar::add_once(topics, std::string(verb.name()));
+    grammar::add_once(topics, std::string(verb.name()));
   }
   for (const auto& [topic, text] : grammar::kGuides) topics.emplace_back(topic);
   return topics;
@@ -104,7 +103,6 @@ std::vector<std::string> help_lines(std::string_view topic, const Vocabulary& vo
     for (const std::string_view line : grammar::split(text, '\n')) lines.emplace_back(line);
   }
   for (const grammar::Verb* verb : grammar::verbs_called(topic)) {
-    if (verb->section == grammar::Section::kHidden) continue;
     lines.push_back(grammar::usage_line(*verb, prefix));
     if (!verb->details.empty()) lines.emplace_back(verb->details);
     if (const auto words = grammar::other_words(*verb); !words.empty())
@@ -120,7 +118,6 @@ std::vector<std::string> help_lines(std::string_view topic, const Vocabulary& vo
 std::string command_reference() {
   std::string out = "| After `/ir` | Effect | Other words |\n| --- | --- | --- |\n";
   for (const grammar::Verb& verb : grammar::verbs()) {
-    if (verb.section == grammar::Section::kHidden) continue;
     out.append("| ")
         .append(grammar::code_list(grammar::split(verb.usage, ';')))
         .append(" | ")

@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 #include "slack/incident/grammar/readers.h"
@@ -13,12 +12,6 @@ namespace slack::incident::grammar {
 namespace {
 
 constexpr std::size_t kRoleWordsMax = 3;  // Longer text before a user is a task.
-
-constexpr std::pair<std::string_view, std::int64_t> kMinutesPerUnit[] = {
-    {"m min mins minute minutes", 1},
-    {"h hr hrs hour hours", 60},
-    {"d day days", 24 * 60},
-    {"w week weeks", 7 * 24 * 60}};
 
 // The text after a separator, or nothing if there is none.
 std::optional<std::string> optional_text(Tokens tokens) {
@@ -78,25 +71,6 @@ std::optional<Appointment> scan_appointment(Tokens tokens) {
     }
   }
   return found;
-}
-
-// Parses "30m" or "1h30m".
-std::optional<std::chrono::minutes> parse_duration(std::string_view text) {
-  std::int64_t minutes = 0;
-  do {
-    std::uint32_t count = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
-    if (error != std::errc{}) return std::nullopt;
-    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
-    const std::string_view unit = text.substr(0, text.find_first_of("0123456789"));
-    text.remove_prefix(unit.size());
-    const auto* found =
-        std::find_if(std::begin(kMinutesPerUnit), std::end(kMinutesPerUnit),
-                     [&](const auto& entry) { return has_word(entry.first, unit); });
-    if (found == std::end(kMinutesPerUnit)) return std::nullopt;
-    minutes += count * found->second;
-  } while (!text.empty());
-  return std::chrono::minutes(minutes);
 }
 
 }  // namespace
@@ -251,27 +225,6 @@ Match read_playbook(const Call& call) {
   if (name.size() == 2 && is(name.front(), "run start") && !call.marked) name = name.subspan(1);
   if (!call.marked && (name.size() > 1 || call.verb.key != "playbook")) return std::nullopt;
   return Reading{RunPlaybook{folded_name(name)}};
-}
-
-Match read_duration(const Call& call) {
-  std::string text;
-  for (const Token& token : call.arguments) {
-    if (is_padding(token) || is(token, "for all the reminder reminders and")) continue;
-    if (token.kind != Kind::kWord) return std::nullopt;
-    text += is(token, "a an") ? "1" : token.key;
-  }
-  const Snooze resume{std::chrono::minutes(0)};
-  if (call.verb.key == "unsnooze") return text.empty() ? Match(Reading{resume}) : std::nullopt;
-  if (text.empty()) return Reading{Snooze{}};
-  if (has_word("off stop cancel 0", text)) return Reading{resume};
-  if (const auto duration = parse_duration(text)) return Reading{Snooze{*duration}};
-  if (!is_numeric({Kind::kWord, {}, text})) return std::nullopt;
-  Commands options;
-  for (const char* unit : {"m", "h"}) {
-    if (const auto duration = parse_duration(text + unit)) options.emplace_back(Snooze{*duration});
-  }
-  return ask("For how long? Give a whole number and a unit, as in `30m`, `2h` or `1d`.",
-             std::move(options));
 }
 
 }  // namespace slack::incident::grammar

@@ -102,6 +102,8 @@ struct Labeler {
   std::string operator()(const Snooze& snooze) const {
     return "S" + to_text(Command(snooze)).substr(1);
   }
+  std::string operator()(const ShowPast& show) const { return "Show the board " + to_text(show); }
+  std::string operator()(const ShowStats& show) const { return "Show " + to_text(show); }
   std::string operator()(const ShowTask& show) const { return "Show " + numbers_of({show.task}); }
   std::string operator()(const SetRole& role) const { return "Set the role “" + role.role + "”"; }
   std::string operator()(const RunPlaybook& playbook) const {

@@ -90,6 +90,8 @@ Match read_arguments(Shape shape, const Call& call) {
       return read_topic(call);
     case Shape::kPeriod:
       return read_period(call);
+    case Shape::kMoment:
+      return read_moment(call);
     case Shape::kReopen:
       return without_arguments(call, "the this incident", ReopenIncident{});
     case Shape::kUndo:
@@ -121,9 +123,9 @@ Match read_call(const Input& input, Tokens tokens, bool marked) {
 // Reads "set title to X", "show timeline" and "run playbook X" as the verb in second place.
 Match read_introduced_call(const Input& input, Tokens tokens) {
   const bool sets = is(tokens.front(), "set change");
-  const bool shows = is(tokens.front(), "show view list what what's whats");
+  const bool shows = is(tokens.front(), "show view list board what what's whats");
   if (!sets && !shows && !is(tokens.front(), "run start")) return std::nullopt;
-  const Tokens rest = skip(tokens.subspan(1), "is the incident");
+  const Tokens rest = skip(tokens.subspan(1), "is the incident board");
   if (rest.empty())
     return shows && is(tokens.back(), "incident") ? Match(Reading{Show{}}) : std::nullopt;
   if (sets)

@@ -111,10 +111,8 @@ std::string topic_of(std::string_view word) {
   if (has_word(kTaskNouns, word)) return "add";
   if (word == "statuses") return "status";
   if (scope_of({Kind::kWord, word, std::string(word)})) return "list";
-  for (const Verb* verb : verbs_called(word)) {
-    if (verb->section != Section::kHidden) return std::string(verb->name());
-  }
-  return {};
+  const auto found = verbs_called(word);
+  return std::string(found.empty() ? "" : found.front()->name());
 }
 
 }  // namespace
@@ -238,14 +236,6 @@ Match read_topic(const Call& call) {
   options.emplace_back(Help{});
   return ask_or_add(call.input, std::move(options),
                     "There is no help on " + in_quotes(word.raw) + '.');
-}
-
-Match read_period(const Call& call) {
-  const Tokens rest = skip(call.arguments);
-  if (rest.size() > 1 || (rest.size() == 1 && !is_numeric(rest.front()))) return std::nullopt;
-  return ask(
-      "Statistics are not available. The timeline and the export show this incident's durations.",
-      {ShowTimeline{}, Export{}});
 }
 
 }  // namespace slack::incident::grammar

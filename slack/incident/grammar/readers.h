@@ -27,7 +27,12 @@ struct Call {
 [[nodiscard]] Match read_history(const Call& call);
 [[nodiscard]] Match read_format(const Call& call);
 [[nodiscard]] Match read_topic(const Call& call);
+
+// --- time_readers.cc ---
+
+[[nodiscard]] Match read_duration(const Call& call);
 [[nodiscard]] Match read_period(const Call& call);
+[[nodiscard]] Match read_moment(const Call& call);
 
 // --- declaration.cc ---
 
@@ -50,7 +55,6 @@ struct Call {
 [[nodiscard]] Match read_status_update(const Call& call);
 [[nodiscard]] Match read_resolution(const Call& call);
 [[nodiscard]] Match read_playbook(const Call& call);
-[[nodiscard]] Match read_duration(const Call& call);
 [[nodiscard]] bool is_phase(const Token& token);
 // Whether the tokens are only padding, or words such as "this incident".
 [[nodiscard]] bool means_incident(Tokens tokens);

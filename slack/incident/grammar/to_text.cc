@@ -9,6 +9,7 @@
 #include "slack/incident/grammar/words.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/ascii.h"
+#include "slack/text/calendar.h"
 
 namespace slack::incident {
 namespace grammar {
@@ -179,6 +180,18 @@ struct CommandWriter {
   }
   std::string operator()(const ShowTimeline& show) const {
     return (show.task ? "history " + to_text(*show.task) : "timeline") + written_page(show.page);
+  }
+  std::string operator()(const ShowPast& show) const {
+    if (show.ago) return "at " + std::to_string(show.ago->count()) + "m ago";
+    std::string out = "at ";
+    if (show.date) out += date_text(*show.date) + ' ';
+    if (show.days_back) out += *show.days_back == 0 ? "today " : "yesterday ";
+    return out + clock_text(show.clock.value_or(std::chrono::seconds(0))) +
+           (show.utc ? " UTC" : "");
+  }
+  std::string operator()(const ShowStats& show) const {
+    return "stats " +
+           (show.period.count() == 0 ? "all" : std::to_string(show.period.count()) + 'd');
   }
   std::string operator()(const Export& command) const {
     return command.format == ExportFormat::kJson ? "export json" : "export";

@@ -75,6 +75,9 @@ constexpr Verb kVerbTable[] = {
      "Add a note to the timeline, or to a task.", "A note can have several lines."},
     {Section::kIncident, Shape::kHistory, "timeline history", "", "timeline [page N];history 3",
      "Show the timeline, or the history of a task.", "`timeline TEXT` adds a note."},
+    {Section::kIncident, Shape::kMoment, "at", "", "at 14:05", "Show the board as it was then.",
+     "The time is in your time zone. Also `at 2:05pm`, `at yesterday 23:30`, `at 2026-03-01 14:05 "
+     "UTC` and `at 20m ago`."},
     {Section::kIncident, Shape::kPlaybook, "playbook playbooks", "", "playbook NAME;playbooks",
      "Add a playbook's tasks, or list the playbooks."},
     {Section::kIncident, Shape::kDuration, "snooze", "unsnooze", "snooze [2h];snooze off",
@@ -89,13 +92,14 @@ constexpr Verb kVerbTable[] = {
      "Export the postmortem as Markdown or JSON."},
 
     {Section::kOther, Shape::kUndo, "undo", "", "undo", "Revert your latest change."},
+    {Section::kOther, Shape::kPeriod, "stats", "statistics", "stats [30d]",
+     "Show statistics of this workspace's incidents.",
+     "The period is 30 days, or one such as `7d`, `12w`, `6mo`, `1y` or `all`."},
     {Section::kOther, Shape::kSettings, "settings config", "", "settings", "Show the settings."},
     {Section::kOther, Shape::kHealth, "health", "", "health",
      "Show the state of the Muster cluster."},
     {Section::kOther, Shape::kTopic, "help ?", "usage commands man info", "help [VERB]",
-     "Show help."},
-
-    {Section::kHidden, Shape::kPeriod, "stats", "statistics", "stats [30d]", ""}};
+     "Show help."}};
 
 // Decides most comparisons without reading the words.
 struct ShorterFirst {

@@ -37,6 +37,7 @@ enum class Shape {
   kFormat,
   kTopic,
   kPeriod,
+  kMoment,
   // No arguments.
   kReopen,
   kUndo,
@@ -44,7 +45,7 @@ enum class Shape {
   kHealth,
 };
 
-enum class Section { kTasks, kIncident, kOther, kHidden };
+enum class Section { kTasks, kIncident, kOther };
 
 struct Verb {
   Section section;

@@ -64,9 +64,9 @@ auto texts_of(auto& event) {
 
 std::optional<Event> decode_event(std::string_view bytes) {
   crdt::ByteReader in(bytes);
-  const auto* info = std::ranges::find(kEventInfo, in.short_run(), &EventInfo::name);
-  if (info == kEventInfo.end()) return std::nullopt;
-  Event event{static_cast<EventType>(info - kEventInfo.begin())};
+  const auto type = event_type_named(in.short_run());
+  if (!type) return std::nullopt;
+  Event event{*type};
   for (std::string* text : texts_of(event)) *text = in.short_run();
   return event;
 }
@@ -74,6 +74,12 @@ std::optional<Event> decode_event(std::string_view bytes) {
 }  // namespace
 
 std::string_view name_of(EventType type) { return kEventInfo[static_cast<std::size_t>(type)].name; }
+
+std::optional<EventType> event_type_named(std::string_view name) {
+  const auto* info = std::ranges::find(kEventInfo, name, &EventInfo::name);
+  if (info == kEventInfo.end()) return std::nullopt;
+  return static_cast<EventType>(info - kEventInfo.begin());
+}
 
 std::optional<FieldId> Event::field() const {
   const auto kind = kEventInfo[static_cast<std::size_t>(type)].field;

@@ -54,6 +54,8 @@ enum class EventType {
 
 // Such as "task.added".
 [[nodiscard]] std::string_view name_of(EventType type);
+// The inverse of name_of().
+[[nodiscard]] std::optional<EventType> event_type_named(std::string_view name);
 
 struct Event {
   EventType type = EventType::kTaskAdded;

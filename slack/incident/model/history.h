@@ -7,7 +7,7 @@
 #include "slack/feature/context.h"
 #include "slack/incident/model/channel_key.h"
 #include "slack/incident/model/events.h"
-#include "slack/incident/model/timeline.h"
+#include "slack/incident/model/legacy.h"
 
 namespace slack::incident {
 
@@ -16,11 +16,7 @@ inline constexpr std::size_t kHistoryRecordsMax = 20'000;
 
 using History = std::vector<Activity>;
 
-// Returns the events of a request that has only an Entry, as release 0.1.0 wrote.
-[[nodiscard]] Activity derive_activity(const Entry& entry);
-
-// Builds a history from timeline records. Each request appears once, even if several peers handled
-// it. A request that has only an Entry, as release 0.1.0 wrote, gets one event without values.
+// Builds a history from timeline records, by the rules of ActivityOrder.
 [[nodiscard]] History to_history(const std::vector<crdt::Bytes>& records);
 
 // Reads the activities since `since` of the incident and of those merged into it. Leaves document

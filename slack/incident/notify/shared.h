@@ -1,4 +1,4 @@
-// The in-memory state that the incident feature and the notice feature of one replica share.
+// The in-memory state that the incident features of one replica share.
 #pragma once
 
 #include <chrono>
@@ -12,6 +12,8 @@
 #include "slack/incident/settings/store.h"
 
 namespace slack::incident {
+
+class ReadModels;
 
 // Lists the incidents that are open or have assigned open tasks. It is rebuilt at startup.
 class Directory {
@@ -54,6 +56,7 @@ struct Shared {
   Directory directory;
   Visibility visibility;
   MergeQueue merges;
+  ReadModels* models = nullptr;  // Owned by the model feature, if this replica runs it.
 };
 
 }  // namespace slack::incident

@@ -169,11 +169,13 @@ crdt::Result<Settings> parse_settings(std::string_view json) {
   return settings;
 }
 
+bool is_setting_name(std::string_view name) {
+  return !name.empty() && name.size() <= kSettingNameCharsMax && is_lower(name.front()) &&
+         has_only(name, "-_");
+}
+
 crdt::Result<Playbook> parse_playbook(std::string_view name, std::string_view json) {
-  if (name.empty() || name.size() > kSettingNameCharsMax || !is_lower(name.front()) ||
-      !has_only(name, "-_")) {
-    return crdt::Error("a playbook's name has 1 to 32 of a-z, 0-9, - and _, and starts with a-z");
-  }
+  if (!is_setting_name(name)) return crdt::Error("$: " + std::string(kSettingNameRule));
   const auto parsed = parse_json(json);
   if (!parsed) return crdt::Error("$: expected JSON");
   Playbook playbook{std::string(name)};
@@ -191,16 +193,6 @@ crdt::Result<Playbook> parse_playbook(std::string_view name, std::string_view js
   }
   if (error) return *error;
   return playbook;
-}
-
-crdt::Result<void> validate_config(std::string_view key, std::string_view json) {
-  if (key == kSettingsKey) {
-    if (const auto settings = parse_settings(json); !settings) return settings.error();
-  } else if (key.starts_with(kPlaybookKeyPrefix)) {
-    const auto playbook = parse_playbook(key.substr(kPlaybookKeyPrefix.size()), json);
-    if (!playbook) return playbook.error();
-  }
-  return {};
 }
 
 }  // namespace slack::incident

@@ -74,11 +74,13 @@ struct Playbook {
   std::vector<PresetTask> tasks{};
 };
 
+// Whether `name` can name a playbook or a read model.
+[[nodiscard]] bool is_setting_name(std::string_view name);
+inline constexpr std::string_view kSettingNameRule =
+    "a name has 1 to 32 of a-z, 0-9, - and _, and starts with a-z";
+
 // An error starts with the JSON path of the invalid value.
 [[nodiscard]] crdt::Result<Settings> parse_settings(std::string_view json);
 [[nodiscard]] crdt::Result<Playbook> parse_playbook(std::string_view name, std::string_view json);
-
-// Checks a value before it is stored under a config key. Accepts any value for other keys.
-[[nodiscard]] crdt::Result<void> validate_config(std::string_view key, std::string_view json);
 
 }  // namespace slack::incident

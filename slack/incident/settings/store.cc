@@ -3,14 +3,11 @@
 #include <utility>
 
 namespace slack::incident {
-namespace {
 
 std::string_view config_value(const crdt::Document& document) {
   const crdt::Leaf* value = document.winner("value");
   return value == nullptr ? "null" : std::string_view(value->value);
 }
-
-}  // namespace
 
 const Settings& SettingsCache::get(FeatureContext& context) {
   static const std::string kKey(kSettingsDocument);

@@ -8,6 +8,7 @@
 
 #include "slack/incident/model/history.h"
 #include "slack/incident/model/incident.h"
+#include "slack/incident/model/phase_clock.h"
 #include "slack/incident/model/tasks.h"
 
 namespace slack::incident {
@@ -25,23 +26,14 @@ using Duration = crdt::WallClock::duration;
                                                                      const History& history,
                                                                      crdt::WallTime now) {
   std::map<std::string, Duration> durations;
-  std::string phase(kInvestigating);
-  crdt::WallTime since = std::chrono::floor<std::chrono::seconds>(incident.declared_at);
-  const crdt::WallTime end = incident.declared_at + incident_duration(incident, now);
-  const auto leave_at = [&](crdt::WallTime time) {
-    time = std::max(std::min(time, end), since);
-    if (phase != kResolved) durations[phase] += time - since;
-    since = time;
+  const auto add = [&](const std::optional<Stint>& stint) {
+    if (stint) durations[stint->phase] += stint->end - stint->begin;
   };
+  PhaseClock clock(incident.declared_at, incident.declared_at + incident_duration(incident, now));
   for (const Activity& activity : history) {
-    for (const Event& event : activity.events) {
-      const auto field = event.field();
-      if (activity.command || !field || field->kind != FieldKind::kPhase) continue;
-      leave_at(activity.time);
-      phase = event.after;
-    }
+    for (const Event& event : activity.events) add(clock.advance(activity.time, event));
   }
-  leave_at(end);
+  add(clock.finish());
   return durations;
 }
 

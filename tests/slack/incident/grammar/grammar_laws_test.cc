@@ -41,6 +41,10 @@ const Strings kCommandPieces{"add",
                              "1-3",
                              "12",
                              "2h",
+                             "at",
+                             "stats",
+                             "14:05",
+                             "ago",
                              ":",
                              "3:",
                              "!red",
@@ -145,6 +149,16 @@ SetIncident any_incident_change() {
   return set;
 }
 
+ShowPast any_moment() {
+  if (*rc::gen::arbitrary<bool>()) return {std::chrono::minutes(*rc::gen::inRange(0, 100'000))};
+  ShowPast show{.clock = std::chrono::seconds(*rc::gen::inRange(0, 86'400)),
+                .utc = *rc::gen::arbitrary<bool>()};
+  const int day = *rc::gen::inRange(0, 4);
+  if (day < 2) show.days_back = day;
+  if (day == 2) show.date = std::chrono::sys_days(std::chrono::days(*rc::gen::inRange(0, 30'000)));
+  return show;
+}
+
 // One command of each type.
 std::vector<Command> any_commands() {
   const std::optional<TaskRef> task =
@@ -167,6 +181,8 @@ std::vector<Command> any_commands() {
                *rc::gen::element(Strings{}, Strings{"red", "done"}), page},
           ShowTask{any_ref()},
           ShowTimeline{task, page},
+          any_moment(),
+          ShowStats{std::chrono::days(*rc::gen::element(0, 1, 30, 36'500))},
           Show{static_cast<Report>(*rc::gen::inRange(0, 4))},
           task ? OpenForm{FormKind::kEditTask, task}
                : OpenForm{*rc::gen::element(FormKind::kAddTask, FormKind::kDeclare,

@@ -37,7 +37,6 @@ TEST(CommandHelp, UsesTheVocabularyWithinItsLimits) {
   EXPECT_THAT(help_page("", vocabulary), testing::HasSubstr("`/incident"));
   EXPECT_THAT(help_page("", vocabulary), testing::Not(testing::HasSubstr("/ir")));
   EXPECT_THAT(help_page("sev", vocabulary), testing::HasSubstr("`sev p0` &lt;P0&gt;"));
-  EXPECT_THAT(help_page(""), testing::Not(testing::HasSubstr("stats")));
 }
 
 TEST(CommandHelp, ShowsOnlyFormsThatWork) {
@@ -46,7 +45,6 @@ TEST(CommandHelp, ShowsOnlyFormsThatWork) {
       {"FILTER", "mine"}, {"NAME", "comms"},  {"PHASE", "identified"}, {"VERB", "add"},
       {"N", "2"},         {"!status", "!red"}};
   for (const grammar::Verb& verb : grammar::verbs()) {
-    if (verb.section == grammar::Section::kHidden) continue;
     for (const std::string_view form : grammar::split(verb.usage, ';')) {
       std::string text(form);
       for (const auto& [name, value] : values) {

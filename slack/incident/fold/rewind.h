@@ -1,0 +1,22 @@
+// An ordered fold that reconstructs an incident as it was at an earlier time.
+//
+// It starts from the present and takes back later events, so it also works after the incident's
+// oldest events have expired.
+#pragma once
+
+#include "crdt/document/document.h"
+#include "slack/incident/model/history.h"
+
+namespace slack::incident {
+
+// Returns a copy of `document`, for display only, without the activities that sort after `time`.
+// Tasks that were added later are marked as removed. REQUIRES all activities since `time`.
+[[nodiscard]] crdt::Document rewind(const crdt::Document& document, const History& history,
+                                    crdt::WallTime time);
+
+// The time at which an activity takes effect in that order. It is never before the activity's own.
+[[nodiscard]] inline crdt::WallTime effective_time(const Activity& activity) {
+  return crdt::WallTime(std::chrono::seconds(activity.order.second));
+}
+
+}  // namespace slack::incident

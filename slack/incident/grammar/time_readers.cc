@@ -1,0 +1,162 @@
+#include <algorithm>
+#include <charconv>
+#include <span>
+#include <utility>
+
+#include "slack/incident/grammar/readers.h"
+#include "slack/incident/grammar/verbs.h"
+#include "slack/incident/grammar/words.h"
+#include "slack/text/ascii.h"
+#include "slack/text/calendar.h"
+
+namespace slack::incident::grammar {
+namespace {
+
+using Unit = std::pair<std::string_view, std::int64_t>;
+
+constexpr Unit kMinutesPerUnit[] = {{"m min mins minute minutes", 1},
+                                    {"h hr hrs hour hours", 60},
+                                    {"d day days", 24 * 60},
+                                    {"w week weeks", 7 * 24 * 60}};
+constexpr Unit kDaysPerUnit[] = {{"d day days", 1},
+                                 {"w week weeks", 7},
+                                 {"mo month months", 30},
+                                 {"q quarter quarters", 90},
+                                 {"y yr year years", 365}};
+
+// Parses amounts such as "30m" or "1h30m".
+std::optional<std::int64_t> parse_amount(std::string_view text, std::span<const Unit> units) {
+  std::int64_t total = 0;
+  do {
+    std::uint32_t count = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
+    if (error != std::errc{}) return std::nullopt;
+    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
+    const std::string_view name = text.substr(0, text.find_first_of("0123456789"));
+    text.remove_prefix(name.size());
+    const auto unit =
+        std::ranges::find_if(units, [&](const Unit& one) { return has_word(one.first, name); });
+    if (unit == units.end()) return std::nullopt;
+    total += count * unit->second;
+  } while (!text.empty());
+  return total;
+}
+
+std::optional<std::chrono::minutes> parse_duration(std::string_view text) {
+  const auto minutes = parse_amount(text, kMinutesPerUnit);
+  return minutes ? std::optional(std::chrono::minutes(*minutes)) : std::nullopt;
+}
+
+// Joins the words other than `fillers`. Returns nothing if there are other kinds of token.
+std::optional<std::string> joined_amount(Tokens tokens, std::string_view fillers) {
+  std::string text;
+  for (const Token& token : tokens) {
+    if (is_padding(token) || is(token, fillers)) continue;
+    if (token.kind != Kind::kWord) return std::nullopt;
+    text += is(token, "a an") ? "1" : token.key;
+  }
+  return text;
+}
+
+// Parses "14:05", "14.05", "14:05:30", "2pm" and "2:05pm". Without seconds, it is the minute's end.
+std::optional<std::chrono::seconds> parse_typed_clock(std::string text) {
+  using std::chrono::hours;
+  const bool afternoon = text.ends_with("pm");
+  const bool twelve_hour = afternoon || text.ends_with("am");
+  if (twelve_hour) text.resize(text.size() - 2);
+  std::ranges::replace(text, '.', ':');
+  if (twelve_hour && text.find(':') == text.npos) text += ":00";
+  if (std::ranges::count(text, ':') == 1) text += ":59";
+  const auto clock = parse_clock(text);
+  if (!clock || !twelve_hour) return clock;
+  if (*clock < hours(1) || *clock >= hours(13)) return std::nullopt;
+  return *clock % hours(12) + hours(afternoon ? 12 : 0);
+}
+
+// Takes the words about the day and the zone into `show`, and returns the others, joined.
+std::string take_day_and_zone(std::string_view text, ShowPast& show) {
+  std::string rest;
+  for (std::string_view word : split(text, ' ')) {
+    while (!word.empty() && std::string_view(",.?!").find(word.back()) != word.npos) {
+      word.remove_suffix(1);
+    }
+    const bool has_day = show.date || show.days_back;
+    if (const auto date = has_day ? std::nullopt : parse_date(word.substr(0, 10))) {
+      show.date = date;
+      word.remove_prefix(word.substr(10).starts_with('t') ? 11 : 10);
+    }
+    if (word.ends_with('z') && word.find(':') != word.npos) {
+      show.utc = true;
+      word.remove_suffix(1);
+    }
+    if (has_word("utc gmt", word)) {
+      show.utc = true;
+    } else if (!has_day && has_word("today yesterday", word)) {
+      show.days_back = word == "today" ? 0 : 1;
+    } else if (!has_word("at on", word) && !has_word(kCourtesies, word)) {
+      rest += word;
+    }
+  }
+  return rest;
+}
+
+}  // namespace
+
+Match read_duration(const Call& call) {
+  const auto text = joined_amount(call.arguments, "for all the reminder reminders and");
+  if (!text) return std::nullopt;
+  const Snooze resume{std::chrono::minutes(0)};
+  if (call.verb.key == "unsnooze") return text->empty() ? Match(Reading{resume}) : std::nullopt;
+  if (text->empty()) return Reading{Snooze{}};
+  if (has_word("off stop cancel 0", *text)) return Reading{resume};
+  if (const auto duration = parse_duration(*text)) return Reading{Snooze{*duration}};
+  if (!is_numeric({Kind::kWord, {}, *text})) return std::nullopt;
+  Commands options;
+  for (const char* unit : {"m", "h"}) {
+    if (const auto duration = parse_duration(*text + unit)) options.emplace_back(Snooze{*duration});
+  }
+  return ask("For how long? Give a whole number and a unit, as in `30m`, `2h` or `1d`.",
+             std::move(options));
+}
+
+Match read_period(const Call& call) {
+  const auto text = joined_amount(call.arguments, "for of the last past");
+  if (!text) return std::nullopt;
+  if (text->empty()) return Reading{ShowStats{}};
+  if (has_word("all alltime all-time", *text)) return Reading{ShowStats{std::chrono::days(0)}};
+  // "24h" is one day, "30" is days, and "month" is one month. "6m" is not clear.
+  const auto minutes = text->ends_with('m') ? std::nullopt : parse_amount(*text, kMinutesPerUnit);
+  auto days = minutes ? std::optional((*minutes + 24 * 60 - 1) / (24 * 60)) : std::nullopt;
+  for (const std::string& amount : {*text, *text + 'd', '1' + *text}) {
+    if (!days) days = parse_amount(amount, kDaysPerUnit);
+  }
+  if (days && *days > 0 && *days <= kLookBackMax.count()) {
+    return Reading{ShowStats{std::chrono::days(*days)}};
+  }
+  if (call.arguments.size() > 1 || !is_digit(text->front())) return std::nullopt;
+  return ask("For which period? Give one such as `7d`, `12w`, `6mo`, `1y` or `all`.",
+             {ShowStats{}});
+}
+
+Match read_moment(const Call& call) {
+  const std::string_view how =
+      "Give a time such as `at 14:05`, `at yesterday 9pm` or `at 20m ago`.";
+  ShowPast show;
+  const std::string rest = take_day_and_zone(to_lower(text_of(call.arguments)), show);
+  if (rest.ends_with("ago") && show == ShowPast{}) {
+    show.ago = parse_duration(std::string_view(rest).substr(0, rest.size() - 3));
+    return show.ago && *show.ago <= kLookBackMax ? Match(Reading{show}) : std::nullopt;
+  }
+  show.clock = parse_typed_clock(rest == "noon" ? "12:00" : rest);
+  if (show.clock) return Reading{show};
+  if (rest.empty()) return ask(std::string(how), {ShowTimeline{}});
+  // "at 14:05 restart the database" is a task.
+  const bool time_like =
+      is_digit(rest.front()) && rest.find_first_not_of("0123456789:.-+/apm") == std::string::npos;
+  if (!time_like) return std::nullopt;
+  show.clock = parse_typed_clock(rest + ":00");
+  return ask_or_add(call.input, show.clock ? Commands{show} : Commands{},
+                    in_quotes(text_of(call.arguments)) + " is not a time. " + std::string(how));
+}
+
+}  // namespace slack::incident::grammar
