@@ -34,6 +34,8 @@
 #include "node/cli/diagnose/doctor.h"
 #include "node/cli/diagnose/slack.h"
 #include "node/cli/diagnose/status.h"
+#include "node/cli/models/apply.h"
+#include "node/cli/models/models.h"
 #include "node/config/reader.h"
 #include "node/core/version.h"
 #include "node/picture/worker.h"
@@ -87,6 +89,7 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   group("Run a peer", {add_init, add_join, add_serve, add_status, add_doctor});
   group("Run a cluster", {add_invite, add_peers, add_admins, add_config, add_forget});
   group("Manage the Slack app", {add_manifest, add_onboard, add_personas});
+  group("Analyze incidents", {add_apply, add_models, add_replay});
   group("Keep what it holds", {add_backup, add_restore, add_export, add_import});
 }
 

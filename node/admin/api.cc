@@ -4,6 +4,7 @@
 #include <array>
 #include <optional>
 
+#include "node/admin/apply.h"
 #include "node/admin/config.h"
 #include "node/admin/forget.h"
 #include "node/admin/grants.h"
@@ -65,6 +66,9 @@ constexpr std::array kRoutes{
     AdminRoute{"POST", "/admins/revoke", AdminRole::kOperator,
                "shuts a name's token out, for ever: {name}; ?wait=local|N|all&timeout=2s",
                serve_revoke},
+    AdminRoute{"POST", "/apply", AdminRole::kOperator,
+               "Apply a file of models and settings; ?dry_run=true&prune=true&wait=local|N|all",
+               serve_apply},
     AdminRoute{"GET", "/config", AdminRole::kReader,
                "one page of keys with their values; ?prefix=P&after=NEXT", serve_config_list},
     AdminRoute{"GET", "/config/", AdminRole::kReader, "a key's value and version",

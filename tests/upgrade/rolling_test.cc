@@ -84,6 +84,37 @@ TEST_F(Upgrade, RollingUpgradeUnderTrafficLosesNothing) {
   EXPECT_TRUE(poll_until(converged)) << cluster.logs();
 }
 
+// Peer 2 runs the release throughout: it writes events, and forwards the model to peer 1.
+TEST_F(Upgrade, ReadModelsCountTheEventsOfTheRelease) {
+  const auto run = [&](const std::string& text) {
+    ASSERT_THAT(cluster.reply(2, "C1", text), HasSubstr("#"));
+  };
+  await_convergence(cluster);
+  for (const char* text : {"add one <@U2>", "two", "add three", "done 1 2", "3 !red", "take 3"}) {
+    run(text);
+  }
+  await_convergence(cluster);
+  ASSERT_TRUE(cluster.stop(0) && cluster.stop(1));
+  start_upgraded(0);
+  await_convergence(cluster, {0, 2});
+  const auto file = nlohmann::json::parse(
+      R"({"models": {"all": {"events": "*", "group_by": "type", "aggregate": "count"}}})");
+  ASSERT_TRUE(cluster.admin_client(0).ask("POST", "/apply", file));
+  await_convergence(cluster, {0, 2});
+  ASSERT_TRUE(cluster.stop(0));
+  run("3 !done");
+  start_upgraded(1);
+  await_convergence(cluster, {1, 2});
+  cluster.start(0);
+  await_convergence(cluster);
+  for (const std::size_t peer : {0, 1}) {
+    EXPECT_EQ(checked_output({muster_binary(), "models", "show", "all", "--csv", "--complete",
+                              "--config", cluster.config(peer)}),
+              "type,count\r\ntask.added,3\r\ntask.assigned,2\r\ntask.finished,3\r\n"
+              "task.status_changed,1\r\n");
+  }
+}
+
 // Peers 0 and 1 never run together after the write, so the data can only travel through peer 2.
 TEST_F(Upgrade, AReleasedPeerStoresAndForwardsTokensPairsAndPictures) {
   await_convergence(cluster);

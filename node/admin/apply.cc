@@ -1,0 +1,141 @@
+#include "node/admin/apply.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "node/admin/apply_plan.h"
+#include "node/admin/config_key.h"
+#include "slack/text/json_file.h"
+#include "slack/text/json_reader.h"
+
+namespace node {
+namespace {
+
+constexpr std::string_view kAppliedKey = "incident/applied";  // Describes the last apply.
+constexpr std::size_t kApplyUserBytesMax = 24;  // With a token's name, fits an author.
+constexpr std::size_t kApplyNoteBytesMax = 500;
+
+crdt::Result<StoredSettings> read_stored_settings(crdt::Repository& repository) {
+  StoredSettings stored;
+  for (const std::string& document_key :
+       repository.document_keys(config_document_key("incident/"), {}, SIZE_MAX)) {
+    const auto document = repository.copy_of(document_key);
+    if (!document) return document.error();
+    const std::string key = document_key.substr(kConfigDocumentPrefix.size());
+    const auto value = slack::parse_json(config_value(*document).value_or("null"));
+    stored[key] = {value.value_or(nlohmann::json()),
+                   describe_config(key, *document).contains("conflict")};
+  }
+  return stored;
+}
+
+crdt::Result<void> check_apply_query(const slack::Form& query) {
+  std::size_t known = 0;
+  for (const char* name : {"dry_run", "prune", "user", "file", "message", "wait", "timeout"}) {
+    known += query.has(name) ? 1 : 0;
+  }
+  // A mistyped dry_run must not apply the file.
+  if (known < query.size()) {
+    return crdt::Error("the parameters are dry_run, prune, user, file, message, wait and timeout");
+  }
+  for (const std::string flag : {"dry_run", "prune"}) {
+    if (query.has(flag) && query.at(flag) != "true" && query.at(flag) != "false") {
+      return crdt::Error(flag + " must be true or false");
+    }
+  }
+  if (std::max(query.at("file").size(), query.at("message").size()) > kApplyNoteBytesMax) {
+    return crdt::Error("file and message have at most " + std::to_string(kApplyNoteBytesMax) +
+                       " bytes each");
+  }
+  return {};
+}
+
+// A peer's own token is shared by its operators, so the client may add the user's name.
+std::string apply_author(const AdminRequest& request) {
+  std::string user(request.query.at("user").substr(0, kApplyUserBytesMax));
+  std::erase_if(user, [](char c) { return c < ' ' || c > '~'; });
+  const std::string author = request.token.name + (user.empty() ? "" : " (" + user + ')');
+  return author.substr(0, crdt::kAuthorBytesMax);
+}
+
+nlohmann::json describe_plan(const ApplyPlan& plan, bool dry_run) {
+  nlohmann::json changes = nlohmann::json::array();
+  for (const PlannedChange& change : plan.changes) {
+    const char* action = change.after.is_null()    ? "delete"
+                         : change.before.is_null() ? "create"
+                                                   : "update";
+    changes.push_back({{"key", change.key},
+                       {"path", change.path},
+                       {"action", action},
+                       {"differences", differences(change)}});
+  }
+  return {{"dry_run", dry_run}, {"changes", changes}, {"kept", plan.kept}};
+}
+
+crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest& request,
+                                       ApplyPlan plan) {
+  if (plan.changes.empty()) return context.repository.head();
+  AdminToken author = request.token;
+  author.name = apply_author(request);
+  const AdminRequest attributed{request.http, {}, {}, {}, author};
+  std::string keys;
+  for (const PlannedChange& change : plan.changes) keys += (keys.empty() ? "" : ", ") + change.key;
+  const auto seconds =
+      std::chrono::floor<std::chrono::seconds>(context.now.wall.time_since_epoch());
+  plan.changes.push_back({.key = std::string(kAppliedKey),
+                          .after = {{"by", author.name},
+                                    {"at", seconds.count()},
+                                    {"file", request.query.at("file")},
+                                    {"message", request.query.at("message")},
+                                    {"changed", keys.substr(0, crdt::kValueBytesMax / 2)}}});
+  crdt::Change change;
+  for (const PlannedChange& planned : plan.changes) {
+    const auto document = context.repository.document(config_document_key(planned.key));
+    if (!document) return document.error();
+    auto value =
+        planned.after.is_null() ? std::nullopt : std::optional(slack::json_text(planned.after));
+    change.deltas.push_back(
+        config_delta(context, attributed, planned.key, **document, std::move(value)));
+  }
+  auto row = context.apply(std::move(change));
+  if (row) {
+    context.effects.notices.push_back(
+        {Level::kInfo, request.http.uuid, author.name + " applied a file that changed " + keys});
+  }
+  return row;
+}
+
+}  // namespace
+
+void serve_apply(AdminContext& context, const AdminRequest& request) {
+  const auto refuse_file = [&](int status, const crdt::Error& error) {
+    refuse(context, request, status, error.message + "; nothing was applied");
+  };
+  if (context.peer == nullptr || !context.unfit.empty()) {
+    return refuse_file(
+        503,
+        crdt::Error(std::string(context.peer ? context.unfit : "this peer cannot store changes")));
+  }
+  if (const auto valid = check_apply_query(request.query); !valid) {
+    return refuse_file(400, valid.error());
+  }
+  const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
+  if (!concern) return refuse_file(400, concern.error());
+  if (request.http.body.size() > kApplyFileBytesMax) {
+    return refuse_file(413, crdt::Error("a file has at most " +
+                                        std::to_string(kApplyFileBytesMax >> 10) + " KiB"));
+  }
+  const auto file = slack::parse_json_file(request.http.body);
+  if (!file) return refuse_file(400, file.error());
+  const auto stored = read_stored_settings(context.repository);
+  if (!stored) return refuse_file(503, stored.error());
+  const auto plan = plan_apply(*file, *stored, request.query.at("prune") == "true");
+  if (!plan) return refuse_file(400, plan.error());
+  const bool dry_run = request.query.at("dry_run") == "true";
+  if (dry_run) return answer(context, request, describe_plan(*plan, dry_run));
+  const auto row = store_plan(context, request, *plan);
+  if (!row) return refuse_file(503, row.error());
+  context.answer_when_held(request, *row, *concern, describe_plan(*plan, dry_run));
+}
+
+}  // namespace node

@@ -1,0 +1,45 @@
+// Works out what a file for `muster apply` changes in the shared configuration.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/base/result.h"
+
+namespace node {
+
+// All changes of a file travel in one message, and any operator's token can send this much.
+inline constexpr std::size_t kApplyFileBytesMax = 120 << 10;
+
+struct StoredSetting {
+  nlohmann::json value;
+  bool in_conflict = false;
+};
+
+using StoredSettings = std::map<std::string, StoredSetting>;  // By config key.
+
+struct PlannedChange {
+  std::string key;
+  std::string path;       // Its place in the file, such as "$.models.added".
+  nlohmann::json before;  // Null if the key is new.
+  nlohmann::json after;   // Null if it is deleted.
+};
+
+struct ApplyPlan {
+  std::vector<PlannedChange> changes;
+  std::vector<std::string> kept;  // The paths of what the cluster has and a section does not list.
+};
+
+// Returns the changes, or an error that starts with the JSON path of an invalid value. With `prune`,
+// it deletes what `kept` would list.
+[[nodiscard]] crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file,
+                                                 const StoredSettings& stored, bool prune);
+
+// Returns {path, before, after} for each value that differs, descending into objects.
+[[nodiscard]] nlohmann::json differences(const PlannedChange& change);
+
+}  // namespace node
