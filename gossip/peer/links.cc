@@ -241,6 +241,7 @@ Linked Peer::links(const Link& to) const {
   linked.catching_up = !repository_.catching_up().empty();
   const auto target = targets_.find(*to.channel.remote_static());
   linked.doubled = target != targets_.end() && doubled_lately(target->second.doubled_at);
+  if (signing_mark_changed_) linked.signing_mark = config_.signing_mark;
   if (sparse_) linked.feed = to.grafted ? Feed::kGrafted : Feed::kBranches;
   if (sparse_) return linked;
   for (const auto& [id, link] : links_) {

@@ -190,6 +190,10 @@ Peer::Verdict Peer::on(Instant now, Link& link, const Linked& linked) {
     }
   }
   link.catching_up = linked.catching_up;
+  // Only the status reports a difference: during a rotation, one peer always changes first.
+  if (Target* target = target_of(link); target != nullptr && linked.signing_mark != 0) {
+    target->secrets.signing = linked.signing_mark;
+  }
   if (linked.doubled) {
     if (!doubled()) {
       note(Severity::kWarning, "another process has this peer's key, says " + link.name +

@@ -175,8 +175,9 @@ class Peer {
   [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
   // Whether another ready member could own all the work that this one can.
   [[nodiscard]] bool has_substitute() const;
-  // Whether it takes duties at all. True, until told otherwise.
-  void set_willing(bool willing) { willing_ = willing; }
+  void set_willing(bool willing) { willing_ = willing; }  // To own work. True by default.
+  // Replaces these fields of the Config. Linked peers learn a new mark with the next batch.
+  void set_secrets(std::uint64_t signing_mark, crdt::Bytes member_secrets);
 
   [[nodiscard]] std::uint64_t incarnation() const { return membership_.incarnation(); }
 
@@ -445,6 +446,7 @@ class Peer {
   std::deque<std::string> last_refusals_;
   Membership membership_;
   bool begun_ = false;
+  bool signing_mark_changed_ = false;  // Since construction, so a Hello may be out of date.
   bool willing_ = true;
   Readiness readiness_;
   crdt::Instant now_{};  // Of the last event.

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <chrono>
 #include <string_view>
+#include <utility>
 
 #include "crdt/base/planted.h"
 #include "gossip/crypto/secret_mark.h"
@@ -49,6 +50,15 @@ bool Peer::complete() const {
 Hello Peer::hello() const {
   return {kWireVersion,      self_,     repository_.head(), name_, config_.letter,
           config_.keep_days, secrets(), config_.features};
+}
+
+void Peer::set_secrets(std::uint64_t signing_mark, crdt::Bytes member_secrets) {
+  config_.member_secrets = std::move(member_secrets);
+  if (std::exchange(config_.signing_mark, signing_mark) == signing_mark) return;
+  signing_mark_changed_ = true;
+  for (const auto& [id, link] : links_) {
+    if (link->hello) link->links_changed = true;
+  }
 }
 
 SecretMarks Peer::secrets() const {

@@ -86,7 +86,8 @@ struct Linked {
   std::vector<crdt::ReplicaId> runs;
   bool catching_up = false;  // The sender's store is: whole sessions with it prove nothing.
   Feed feed = Feed::kAll;
-  bool doubled = false;  // Two processes have the key of whom this is sent to.
+  bool doubled = false;            // Two processes have the key of whom this is sent to.
+  std::uint64_t signing_mark = 0;  // Replaces the fingerprint in Hello, unless it is 0.
 
   bool operator==(const Linked&) const = default;
 };

@@ -88,6 +88,7 @@ void build(wire::Message::Builder out, const Linked& linked) {
   to.setCatchingUp(linked.catching_up);
   to.setFeed(static_cast<std::uint8_t>(linked.feed));
   to.setDoubled(linked.doubled);
+  to.setSigningMark(linked.signing_mark);
   auto runs = to.initRuns(linked.runs.size());
   for (unsigned i = 0; i < linked.runs.size(); ++i) runs.set(i, linked.runs[i].value);
 }
@@ -266,6 +267,7 @@ std::optional<Message> read(wire::Message::Linked::Reader in) {
   if (in.getRuns().size() > kListMax) return std::nullopt;
   Linked linked{
       {}, in.getCatchingUp(), static_cast<Feed>(std::min<int>(in.getFeed(), 2)), in.getDoubled()};
+  linked.signing_mark = in.getSigningMark();
   for (const std::uint64_t run : in.getRuns()) linked.runs.push_back({run});
   return linked;
 }

@@ -70,6 +70,18 @@ TEST(Peer, WhoHasAnotherSecretIsNamedByBothAndWhoSaysNoneIsNot) {
   EXPECT_THAT(mesh.notices(), Contains(HasSubstr("c has another cluster secret")));
 }
 
+TEST(Peer, AnnouncesANewSigningSecretOverItsLinks) {
+  Mesh mesh(2, 5, [](std::size_t, gossip::Config& config) { config.signing_mark = 1; });
+  ASSERT_TRUE(mesh.settle());
+  for (const std::size_t node : {0, 1}) {
+    mesh.peer(node).set_secrets(2, "");
+    mesh.pass(std::chrono::seconds(2));
+    EXPECT_EQ(mesh.status(0).at(0).other_signing_secret, node == 0);
+    EXPECT_EQ(mesh.status(1).at(0).other_signing_secret, node == 0);
+  }
+  EXPECT_THAT(mesh.notices(), testing::Not(Contains(HasSubstr("signing secret"))));
+}
+
 // Each Hello used to make the next dial an early one: ten handshakes a second, for as long as both
 // were up.
 TEST(Peer, ALinkThatBreaksRightAfterItsBeginningIsTriedEverMoreRarely) {

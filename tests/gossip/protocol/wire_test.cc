@@ -38,7 +38,7 @@ class Maker {
                       static_cast<std::uint32_t>(number()),      flag()};
       case 2:
         return Linked{list<ReplicaId>([&] { return ReplicaId{number()}; }), flag(),
-                      static_cast<Feed>(below(3))};
+                      static_cast<Feed>(below(3)), flag(), number()};
       case 3:
         return Push{number() | 1, flag(), change()};
       case 4:
