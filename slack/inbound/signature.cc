@@ -72,21 +72,26 @@ std::optional<std::chrono::seconds> parse_timestamp(std::string_view text) {
 
 void Verifier::Free::operator()(evp_mac_ctx_st* context) const { EVP_MAC_CTX_free(context); }
 
-Verifier::Verifier(std::string_view signing_secret) {
+Verifier::Verifier(std::string_view signing_secret, std::string_view previous_secret)
+    : current_(keyed_with(signing_secret)),
+      previous_(previous_secret.empty() ? nullptr : keyed_with(previous_secret)) {}
+
+Verifier::Hmac Verifier::keyed_with(std::string_view secret) {
   const std::unique_ptr<EVP_MAC, decltype(&EVP_MAC_free)> hmac(
       EVP_MAC_fetch(nullptr, "HMAC", nullptr), &EVP_MAC_free);
   CHECK(hmac != nullptr);
-  keyed_.reset(EVP_MAC_CTX_new(hmac.get()));
+  Hmac keyed(EVP_MAC_CTX_new(hmac.get()));
   std::array<char, 7> digest{"SHA256"};
   const std::array<OSSL_PARAM, 2> params{
       OSSL_PARAM_construct_utf8_string(OSSL_MAC_PARAM_DIGEST, digest.data(), 0),
       OSSL_PARAM_construct_end()};
-  CHECK(EVP_MAC_init(keyed_.get(), crdt::octets(signing_secret), signing_secret.size(),
-                     params.data()));
+  CHECK(EVP_MAC_init(keyed.get(), crdt::octets(secret), secret.size(), params.data()));
+  return keyed;
 }
 
-Verifier::Digest Verifier::digest(std::string_view timestamp, std::string_view body) {
-  EVP_MAC_CTX* context = keyed_.get();
+Verifier::Digest Verifier::digest(const Hmac& hmac, std::string_view timestamp,
+                                  std::string_view body) {
+  EVP_MAC_CTX* context = hmac.get();
   // Without a key, init goes back to the state that follows the pads.
   CHECK(EVP_MAC_init(context, nullptr, 0, nullptr));
   std::string prefix(kVersion);
@@ -101,7 +106,7 @@ Verifier::Digest Verifier::digest(std::string_view timestamp, std::string_view b
 }
 
 std::string Verifier::sign(std::string_view timestamp, std::string_view body) {
-  const Digest signature = digest(timestamp, body);
+  const Digest signature = digest(current_, timestamp, body);
   const auto* octets = reinterpret_cast<const char*>(signature.data());
   return std::string(kPrefix) + crdt::to_hex({octets, signature.size()});
 }
@@ -116,9 +121,12 @@ Verdict Verifier::check(const Header& timestamp, const Header& signature, std::s
   const auto age = std::chrono::floor<std::chrono::seconds>(now.time_since_epoch()) - *sent;
   if (age > kSignatureAgeMax) return Verdict::kStale;
   if (age < -kSignatureAgeMax) return Verdict::kFuture;
-  const Digest expected = digest(timestamp.value, body);
-  return CRYPTO_memcmp(expected.data(), claimed->data(), expected.size()) == 0 ? Verdict::kGenuine
-                                                                               : Verdict::kForged;
+  const auto signed_with = [&](const Hmac& hmac) {
+    const Digest expected = digest(hmac, timestamp.value, body);
+    return CRYPTO_memcmp(expected.data(), claimed->data(), expected.size()) == 0;
+  };
+  const bool genuine = signed_with(current_) || (previous_ && signed_with(previous_));
+  return genuine ? Verdict::kGenuine : Verdict::kForged;
 }
 
 std::string sign(std::string_view signing_secret, std::chrono::seconds timestamp,

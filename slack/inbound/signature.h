@@ -60,7 +60,8 @@ enum class Verdict {
 // Thread   one caller at a time: the keyed state is reused, not copied.
 class Verifier {
  public:
-  explicit Verifier(std::string_view signing_secret);
+  // check() also accepts `previous_secret`, unless it is empty.
+  explicit Verifier(std::string_view signing_secret, std::string_view previous_secret = {});
 
   // `now` is the reader's wall clock. Ages count in whole seconds, so 300.9 s is 300.
   [[nodiscard]] Verdict check(const Header& timestamp, const Header& signature,
@@ -75,9 +76,14 @@ class Verifier {
     void operator()(evp_mac_ctx_st* context) const;
   };
 
-  [[nodiscard]] Digest digest(std::string_view timestamp, std::string_view body);
+  using Hmac = std::unique_ptr<evp_mac_ctx_st, Free>;
 
-  std::unique_ptr<evp_mac_ctx_st, Free> keyed_;
+  [[nodiscard]] static Hmac keyed_with(std::string_view secret);
+  [[nodiscard]] static Digest digest(const Hmac& hmac, std::string_view timestamp,
+                                     std::string_view body);
+
+  Hmac current_;
+  Hmac previous_;  // Null if there is no previous secret.
 };
 
 // For clients that stand in for Slack: the demo, the bench, tests.

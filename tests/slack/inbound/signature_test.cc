@@ -29,6 +29,17 @@ TEST(Signature, AcceptsSlacksPublishedExample) {
   EXPECT_EQ(check(kStamp, kSignature, kBody, 1531420618), Verdict::kGenuine);
 }
 
+TEST(Signature, AcceptsThePreviousSecretButNeverAnEmptyOne) {
+  const auto verdict = [](Verifier verifier, std::string_view secret) {
+    const std::string signature = sign(secret, std::chrono::seconds(1531420618), kBody);
+    return verifier.check({kStamp, 1}, {signature, 1}, kBody, at(1531420618));
+  };
+  EXPECT_EQ(verdict(Verifier("new", "old"), "new"), Verdict::kGenuine);
+  EXPECT_EQ(verdict(Verifier("new", "old"), "old"), Verdict::kGenuine);
+  EXPECT_EQ(verdict(Verifier("new", "old"), "other"), Verdict::kForged);
+  EXPECT_EQ(verdict(Verifier("new", ""), ""), Verdict::kForged);
+}
+
 TEST(Signature, SignsAsSlackDoes) {
   EXPECT_EQ(sign(kSlackSecret, std::chrono::seconds(1531420618), kBody), kSignature);
 }
