@@ -56,6 +56,7 @@ class LmdbStore final : public Store, private crdt::Transaction {
   [[nodiscard]] crdt::Result<void> put_aside(const std::string& reason);
   // What an operator can do about a damaged store in `dir`, as the end of a sentence.
   [[nodiscard]] static std::string way_out(const std::string& dir);
+  void set_disk_reserve(std::uint64_t bytes) { options_.disk_reserve_bytes = bytes; }
   ~LmdbStore() override;
 
   LmdbStore(const LmdbStore&) = delete;

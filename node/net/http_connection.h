@@ -58,6 +58,7 @@ class HttpConnection {
   HttpConnection(const HttpConnection&) = delete;
   HttpConnection& operator=(const HttpConnection&) = delete;
 
+  void set_body_limit(std::size_t bytes_max) { parser_.set_body_limit(bytes_max); }
   void open(TcpSocket socket);
   void refuse(int status, std::string_view text);
 

@@ -133,7 +133,7 @@ class HttpParser::Beast {
     return refuse(400, "this is not an HTTP/1.1 request");
   }
 
-  const std::size_t body_bytes_max;
+  std::size_t body_bytes_max;
   const BodyTrust trust;
   std::optional<Sink> sink;
   std::size_t head_bytes = 0;
@@ -191,5 +191,10 @@ bool HttpParser::untouched() const { return !beast_->sink->got_some(); }
 bool HttpParser::head_done() const { return beast_->sink->is_header_done(); }
 
 void HttpParser::reset() { beast_->renew(); }
+
+void HttpParser::set_body_limit(std::size_t bytes_max) {
+  beast_->body_bytes_max = bytes_max;
+  if (untouched()) beast_->sink->body_limit(bytes_max);
+}
 
 }  // namespace node

@@ -68,6 +68,8 @@ class HttpParser {
   [[nodiscard]] bool head_done() const;
 
   void reset();
+  // Applies to every request of which no byte has been parsed.
+  void set_body_limit(std::size_t bytes_max);
 
  private:
   class Beast;

@@ -72,6 +72,15 @@ class HttpServer::Impl final : public HttpHost {
     for (HttpConnection* connection : dropped) connection->give_up();
   }
 
+  void set_limits(std::size_t body_bytes_max, std::size_t connections_max) {
+    options_.body_bytes_max = body_bytes_max;
+    options_.connections_max = connections_max;
+    for (const auto* list : {&connections_, &retired_, &pool_}) {
+      for (const auto& connection : *list) connection->set_body_limit(body_bytes_max);
+    }
+  }
+  void set_log_requests(bool log_requests) { options_.log_requests = log_requests; }
+
   void drain() { draining_ = true; }
 
   void stop(std::function<void()> done) {
@@ -159,7 +168,7 @@ class HttpServer::Impl final : public HttpHost {
   }
 
   boost::asio::io_context& io_;
-  const Options options_;
+  Options options_;
   Intake& intake_;
   TcpAcceptor acceptor_;
   Timer sweep_timer_;
@@ -211,6 +220,12 @@ bool HttpServer::part(const StreamPart& part) {
 }
 
 void HttpServer::drop_exchanges(ExchangeId first_kept) { impl_->drop_exchanges(first_kept); }
+
+void HttpServer::set_limits(std::size_t body_bytes_max, std::size_t connections_max) {
+  impl_->set_limits(body_bytes_max, connections_max);
+}
+
+void HttpServer::set_log_requests(bool log_requests) { impl_->set_log_requests(log_requests); }
 
 void HttpServer::drain() { impl_->drain(); }
 

@@ -62,6 +62,10 @@ class HttpServer {
   bool part(const StreamPart& part);
   void drop_exchanges(ExchangeId first_kept);  // See Performer.
 
+  // Requests that have begun keep their body limit, and open connections stay open.
+  void set_limits(std::size_t body_bytes_max, std::size_t connections_max);
+  void set_log_requests(bool log_requests);
+
   // From now on every answer is the last on its connection, so that clients who keep theirs look
   // for another node. New connections are taken as before.
   void drain();

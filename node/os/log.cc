@@ -66,45 +66,60 @@ class LogCopySink final : public spdlog::sinks::base_sink<std::mutex> {
 
 class Log::Spdlog {
  public:
-  explicit Spdlog(spdlog::sink_ptr sink) : logger("muster", std::move(sink)) {}
+  void write(Level level, std::string_view text, const Uuid& request) {
+    std::string line;
+    if (request != Uuid{}) line = "[" + to_string(request) + "] ";
+    const bool clean = std::none_of(text.begin(), text.end(), is_control);
+    line += clean ? std::string(text) : escape_control(text);
+    logger.log(level_of(level), spdlog::string_view_t(line.data(), line.size()));
+  }
 
-  spdlog::logger logger;
+  LogConfig config;
+  spdlog::logger logger{"muster"};
   std::shared_ptr<LogCopySink> copy = std::make_shared<LogCopySink>();
 };
 
 crdt::Result<std::unique_ptr<Log>> Log::open(const LogConfig& config) {
+  std::unique_ptr<Log> log(new Log());
+  if (const auto opened = log->reconfigure(config); !opened) return opened.error();
+  return log;
+}
+
+Log::Log() : spdlog_(std::make_unique<Spdlog>()) {
+  spdlog_->logger.set_level(spdlog::level::debug);  // writes() does the filtering.
+  // A line that says why a process ends must be there when it has ended.
+  spdlog_->logger.flush_on(spdlog::level::debug);
+  // Reported once: losing lines is no reason to stop serving.
+  spdlog_->logger.set_error_handler([said = false](const std::string& what) mutable {
+    if (!std::exchange(said, true)) std::fprintf(stderr, "the log fails: %s\n", what.c_str());
+  });
+}
+
+Log::~Log() = default;
+
+crdt::Result<void> Log::reconfigure(const LogConfig& config) {
+  spdlog::logger& logger = spdlog_->logger;
+  if (config == spdlog_->config && !logger.sinks().empty()) return {};
   try {
-    auto spdlog = std::make_unique<Spdlog>(sink_of(config));
-    if (config.copied) spdlog->logger.sinks().push_back(spdlog->copy);
-    spdlog->logger.set_level(level_of(config.level));
-    spdlog->logger.set_formatter(std::make_unique<spdlog::pattern_formatter>(
-        "%Y-%m-%dT%H:%M:%S.%eZ %l %v", spdlog::pattern_time_type::utc));
-    // A line that says why a process ends must be there when it has ended.
-    spdlog->logger.flush_on(spdlog::level::debug);
-    // Reported once: losing lines is no reason to stop serving.
-    spdlog->logger.set_error_handler([said = false](const std::string& what) mutable {
-      if (!std::exchange(said, true)) std::fprintf(stderr, "the log fails: %s\n", what.c_str());
-    });
-    return std::unique_ptr<Log>(new Log(std::move(spdlog)));
+    logger.sinks() = {sink_of(config)};
   } catch (const spdlog::spdlog_ex& error) {
     return crdt::Error("cannot write the log: " + std::string(error.what()) +
                        "; set log.file to a place that this user can write");
   }
+  if (config.copied) logger.sinks().push_back(spdlog_->copy);
+  logger.set_formatter(std::make_unique<spdlog::pattern_formatter>("%Y-%m-%dT%H:%M:%S.%eZ %l %v",
+                                                                   spdlog::pattern_time_type::utc));
+  spdlog_->config = config;
+  return {};
 }
 
-Log::Log(std::unique_ptr<Spdlog> spdlog) : spdlog_(std::move(spdlog)) {}
-Log::~Log() = default;
-
-bool Log::writes(Level level) const { return spdlog_->logger.should_log(level_of(level)); }
+bool Log::writes(Level level) const { return level_of(level) >= level_of(spdlog_->config.level); }
 
 void Log::write(Level level, std::string_view text, const Uuid& request) {
-  if (!writes(level)) return;
-  std::string line;
-  if (request != Uuid{}) line = "[" + to_string(request) + "] ";
-  const bool clean = std::none_of(text.begin(), text.end(), is_control);
-  line += clean ? std::string(text) : escape_control(text);
-  spdlog_->logger.log(level_of(level), spdlog::string_view_t(line.data(), line.size()));
+  if (writes(level)) spdlog_->write(level, text, request);
 }
+
+void Log::announce(std::string_view text) { spdlog_->write(Level::kInfo, text, {}); }
 
 void Log::copy_to(Receiver receiver) { spdlog_->copy->attach(std::move(receiver)); }
 

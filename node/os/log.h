@@ -4,7 +4,7 @@
 //          rotates. Control characters in the text are escaped: it may quote what a stranger sent.
 // Errors   a file that cannot be opened is an Error; one that fails later loses lines, not the
 //          node.
-// Thread   any.
+// Thread   any, except for reconfigure().
 #pragma once
 
 #include <functional>
@@ -23,6 +23,8 @@ struct LogConfig {
   std::size_t rotate_bytes = 64 << 20;  // One file greps in well under a second.
   std::size_t rotate_files = 5;         // Then the oldest goes.
   bool copied = false;                  // Enables Log::copy_to().
+
+  bool operator==(const LogConfig&) const = default;
 };
 
 class Log {
@@ -33,9 +35,14 @@ class Log {
   Log(const Log&) = delete;
   Log& operator=(const Log&) = delete;
 
+  // Changes nothing if it fails. REQUIRES that no other thread uses the log.
+  [[nodiscard]] crdt::Result<void> reconfigure(const LogConfig& config);
+
   [[nodiscard]] bool writes(Level level) const;
   void write(Level level, std::string_view text, const Uuid& request = {});
   void write(const Notice& notice) { write(notice.level, notice.text, notice.request); }
+  // Writes an info line regardless of the configured level.
+  void announce(std::string_view text);
 
   // If LogConfig::copied is set, passes every formatted line to `receiver`, starting with those
   // written so far. It runs on the writing thread and must not log. Null detaches it.
@@ -44,7 +51,7 @@ class Log {
 
  private:
   class Spdlog;
-  explicit Log(std::unique_ptr<Spdlog> spdlog);
+  Log();
   std::unique_ptr<Spdlog> spdlog_;
 };
 

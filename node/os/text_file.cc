@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <array>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
@@ -49,20 +50,18 @@ crdt::Result<TextFile> read_text_file(const std::string& path) {
     ::close(descriptor);
     return crdt::Error("cannot read " + path + ": it is no regular file");
   }
-  file.text.resize(kTextFileBytesMax + 1);
-  std::size_t got = 0;
+  std::array<char, 4096> buffer{};
   ssize_t count = 0;
   do {
-    count = ::read(descriptor, file.text.data() + got, file.text.size() - got);
-    if (count > 0) got += static_cast<std::size_t>(count);
-  } while (got < file.text.size() && (count > 0 || (count < 0 && errno == EINTR)));
+    count = ::read(descriptor, buffer.data(), buffer.size());
+    if (count > 0) file.text.append(buffer.data(), static_cast<std::size_t>(count));
+  } while (file.text.size() <= kTextFileBytesMax && (count > 0 || (count < 0 && errno == EINTR)));
   const int error = errno;
   ::close(descriptor);
   errno = error;
   if (count < 0) return failed("read", path);
-  if (got > kTextFileBytesMax) return crdt::Error(path + " is too large to be what it should be");
-  file.text.resize(got);
-  file.text.shrink_to_fit();  // Secrets are kept for as long as the process runs.
+  if (file.text.size() > kTextFileBytesMax)
+    return crdt::Error(path + " is too large to be what it should be");
   return file;
 }
 

@@ -29,6 +29,11 @@ class SocketModeClient {
   // See Performer::drop_exchanges.
   void drop_exchanges(ExchangeId first_kept);
 
+  // See SocketConnector::reconfigure().
+  void reconfigure(const std::string& app_token, std::size_t message_bytes_max) {
+    connector_->reconfigure(app_token, message_bytes_max);
+  }
+
   // Answers the pending envelopes and disconnects for good. A second call replaces `on_closed`.
   void stop(std::function<void()> on_closed) { connector_->stop(std::move(on_closed)); }
 

@@ -35,6 +35,20 @@ crdt::Result<std::unique_ptr<SocketConnector>> SocketConnector::open(boost::asio
   return connector;
 }
 
+void SocketConnector::reconfigure(const std::string& app_token, std::size_t message_bytes_max) {
+  if (app_token == options_.api.app_token &&
+      message_bytes_max == options_.socket.message_bytes_max) {
+    return;
+  }
+  options_.api.app_token = app_token;
+  options_.socket.message_bytes_max = message_bytes_max;
+  for (auto& [id, connection] : connections_) {
+    if (connection.stage == Stage::kOpening) retire(connection);
+    if (connection.stage == Stage::kLive) connection.stage = Stage::kExpiring;
+  }
+  next_attempt_ = {};  // The new token need not wait out a refusal of the old one.
+}
+
 void SocketConnector::set_wanted(bool wanted) {
   wanted_ = wanted && !stopped_;
   if (wanted_) return connect_if_due();

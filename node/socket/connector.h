@@ -48,6 +48,9 @@ class SocketConnector {
   [[nodiscard]] static crdt::Result<std::unique_ptr<SocketConnector>> open(
       boost::asio::io_context& io, const SocketOptions& options, Callbacks callbacks);
 
+  // If either value changes, replaces the connection as if Slack had asked for a refresh.
+  void reconfigure(const std::string& app_token, std::size_t message_bytes_max);
+
   void set_wanted(bool wanted);
   // Enforces deadlines and starts attempts. Call it every SocketOptions::tick.
   void tick();
@@ -94,7 +97,7 @@ class SocketConnector {
   static void retire(Connection& connection);
 
   boost::asio::io_context& io_;
-  const SocketOptions options_;
+  SocketOptions options_;
   const Callbacks callbacks_;
   crdt::Rng rng_;
   TlsTrust trust_;

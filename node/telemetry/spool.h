@@ -44,6 +44,8 @@ class Spool {
   // REQUIRES whole lines.
   void append(std::string_view lines);
   void close_segment();
+  // Takes effect at the next append.
+  void set_bytes_max(std::uint64_t bytes_max) { options_.bytes_max = bytes_max; }
 
   [[nodiscard]] std::optional<std::filesystem::path> oldest_closed() const;
   // REQUIRES oldest_closed(). Succeeds if the file is already gone.
@@ -67,7 +69,7 @@ class Spool {
   [[nodiscard]] crdt::Result<void> open_segment();
   [[nodiscard]] crdt::Error write_error(int number) const;
 
-  const Options options_;
+  Options options_;
   std::deque<Segment> segments_;  // Oldest first.
   int descriptor_ = -1;           // Of the last segment while it is open.
   std::uint64_t disk_bytes_ = 0;

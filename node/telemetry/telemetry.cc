@@ -45,14 +45,18 @@ Telemetry::~Telemetry() {
   log_.copy_to(nullptr);
 }
 
+void Telemetry::reconfigure(const TelemetryConfig& config) {
+  config_ = config;
+  for (Stream* stream : {&logs_, &metrics_}) stream->spool.set_bytes_max(config.spool_bytes_max);
+}
+
 void Telemetry::record(std::span<const slack::Sample> samples) {
   if (samples.empty()) return;
   const crdt::WallTime now = read_clock().wall;
   std::string rows;
   for (const slack::Sample& sample : samples) {
-    if (config_.disabled[metric_index(sample.metric)]) continue;
-    aggregates_.add(sample);
-    if (config_.csv) rows += csv_row(sample, now);
+    aggregates_.add(sample);  // Even if disabled, so that a gauge is current once it is enabled.
+    if (config_.csv && !config_.disabled[metric_index(sample.metric)]) rows += csv_row(sample, now);
   }
   metrics_.spool.append(rows);
 }

@@ -22,6 +22,9 @@ class Telemetry {
   Telemetry(boost::asio::io_context& io, const TelemetryConfig& config, S3Client* s3, Log& log);
   ~Telemetry();
 
+  // REQUIRES the same spool directory and export as before.
+  void reconfigure(const TelemetryConfig& config);
+
   // Costs at most one write to the CSV file.
   void record(std::span<const slack::Sample> samples);
 
@@ -40,7 +43,7 @@ class Telemetry {
   void log_drops();
   void log_drops_periodically();
 
-  const TelemetryConfig config_;
+  TelemetryConfig config_;
   Log& log_;
   SampleAggregates aggregates_;
   Stream logs_;

@@ -146,6 +146,18 @@ TEST_F(SocketClientTest, OpensTheSuccessorAndSettlesBeforeItCloses) {
   EXPECT_THAT(site.history(), testing::ElementsAre("open 1", "open 2", "close 1"));
 }
 
+TEST_F(SocketClientTest, TriesANewTokenAtOnceAndKeepsItsConnectionIfThatIsRefused) {
+  const std::size_t bytes_max = options.socket.message_bytes_max;
+  options.refusal_wait = std::chrono::hours(1);
+  ASSERT_TRUE(connects());
+  client->reconfigure("xapp-wrong", bytes_max);
+  ASSERT_TRUE(until([&] { return logged.find("invalid_auth") != std::string::npos; }));
+  EXPECT_THAT(site.history(), testing::ElementsAre("open 1"));
+  client->reconfigure("xapp-secret", bytes_max);
+  ASSERT_TRUE(history_has("close 1"));
+  EXPECT_THAT(site.history(), testing::ElementsAre("open 1", "open 2", "close 1"));
+}
+
 TEST_F(SocketClientTest, HoldsAConnectionOnlyWhileReady) {
   ready = false;
   open();

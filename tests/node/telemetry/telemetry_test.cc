@@ -41,6 +41,17 @@ class TelemetryTest : public testing::Test {
   std::optional<node::Telemetry> telemetry;
 };
 
+TEST_F(TelemetryTest, AGaugeIsCurrentWhenItIsEnabledLater) {
+  config.disabled.set();
+  start();
+  record({{Metric::kQueueSize, 3}});
+  EXPECT_THAT(telemetry->to_prometheus(), Not(HasSubstr("queue_size")));
+  config.disabled.reset();
+  telemetry->reconfigure(config);
+  EXPECT_THAT(telemetry->to_prometheus(), HasSubstr("muster_inbound_request_queue_size 3\n"));
+  EXPECT_THAT(files("metrics"), IsEmpty());
+}
+
 TEST_F(TelemetryTest, WritesAllEightMetricsAsCsv) {
   start();
   record({{Metric::kRequestLifecycle, 500},
