@@ -6,11 +6,15 @@
 #       --slack-listen 0.0.0.0:8080 --admin-listen 127.0.0.1:8081
 # In each config.json: data_dir is /var/lib/muster, and peers.list has the two others at
 # muster-$i.muster-peers:7100. Slack's signing secret and the app's bot token
-# go into files (no board without the token: then leave out its lines here). Then:
+# go into files (there are no boards without the token). Set slack.previous_signing_secret_file to
+# previous-signing-secret; that key of the Secret exists only during a rotation. Then:
 #   kubectl create secret generic muster --from-file=signing-secret --from-file=bot-token \
 #       --from-file=muster-0.json=muster-0/config.json --from-file=muster-0.key=muster-0/identity.key
 #       (and so for muster-1 and muster-2)
 # After: point the ingress controller, with TLS, at the Service muster.
+#
+# Peers reload their files when the kubelet updates the Secret's volume. Do not mount it with subPath
+# or make the Secret immutable: updates would not arrive.
 #
 # Peers are stopped one at a time. A peer that is told to stop says so on /readyz and serves for
 # another drain_ms of its config.json, 5 s, so no preStop is needed; where a cluster takes longer
@@ -118,18 +122,22 @@ spec:
           secret:
             secretName: muster
             defaultMode: 0440
+            optional: true  # Skips missing keys. A peer names any required file that is missing.
             items:
               - {key: muster-0.json, path: muster-0/config.json}
               - {key: muster-0.key, path: muster-0/identity.key}
               - {key: signing-secret, path: muster-0/signing-secret}
+              - {key: previous-signing-secret, path: muster-0/previous-signing-secret}
               - {key: bot-token, path: muster-0/bot-token}
               - {key: muster-1.json, path: muster-1/config.json}
               - {key: muster-1.key, path: muster-1/identity.key}
               - {key: signing-secret, path: muster-1/signing-secret}
+              - {key: previous-signing-secret, path: muster-1/previous-signing-secret}
               - {key: bot-token, path: muster-1/bot-token}
               - {key: muster-2.json, path: muster-2/config.json}
               - {key: muster-2.key, path: muster-2/identity.key}
               - {key: signing-secret, path: muster-2/signing-secret}
+              - {key: previous-signing-secret, path: muster-2/previous-signing-secret}
               - {key: bot-token, path: muster-2/bot-token}
   volumeClaimTemplates:
     - metadata:

@@ -70,10 +70,11 @@ function danglingNames(objects) {
   }
   for (const mount of container.volumeMounts) {
     expect(volumes.includes(mount.name), `no volume is called ${mount.name}`);
+    expect(!mount.subPath && !mount.subPathExpr, `updates of ${mount.name} would not arrive`);
   }
   const files = pod.spec.volumes[0].secret.items.map((item) => item.path);
   for (let i = 0; i < set.spec.replicas; ++i) {
-    for (const file of ['config.json', 'identity.key', 'signing-secret']) {
+    for (const file of ['config.json', 'identity.key', 'signing-secret', 'previous-signing-secret']) {
       const path = `${set.metadata.name}-${i}/${file}`;
       expect(files.includes(path), `peer ${i} has no ${path}`);
     }
@@ -93,6 +94,7 @@ const planted = [
   [/maxUnavailable: 1/, 'maxUnavailable: [1]'],
   [/serviceName: .*/, ''],
   [/replicas: 3/, 'replicas: 4'],
+  [/readOnly: true}/, 'subPath: muster-0}'],
   [/path: \/readyz, port: slack/, 'path: /readyz, port: slak'],
 ];
 
