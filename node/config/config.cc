@@ -23,8 +23,8 @@ constexpr std::uint64_t kRetentionDaysMax = 36'500;
 // Reads the file's sections into one Config. The first error stays in `error`.
 class Loader {
  public:
-  Loader(const nlohmann::json& json, std::filesystem::path folder)
-      : root_(json, "", error), files_(std::move(folder), root_, config) {}
+  Loader(const nlohmann::json& json, std::filesystem::path folder, ConfigInputs& inputs)
+      : root_(json, "", error, &config.values), files_(std::move(folder), root_, config, inputs) {}
 
   void load() {
     config.replica.name = root_.name("name");
@@ -65,7 +65,11 @@ class Loader {
     // Before what is in them: all of a section whose name is misspelt would seem to be missing.
     root_.refuse_unknown();
     load_slack_section(slack, files_, config);
-    if (has_admin) load_admin(admin);
+    if (has_admin) {
+      load_admin(admin);
+    } else {
+      root_.record("admin.listen", config.admin_listen);
+    }
     load_peers_section(peers, files_, config);
     load_limits(limits);
     load_log(log);
@@ -182,18 +186,30 @@ class Loader {
 
 }  // namespace
 
+std::string Config::member_secrets() const {
+  std::string lines = replica.signing_secret;
+  if (!slack_api.token.empty() || !slack_api.app_token.empty()) lines += '\n' + slack_api.token;
+  if (!slack_api.app_token.empty()) lines += '\n' + slack_api.app_token;
+  return lines;
+}
+
 crdt::Result<Config> load_config(const std::string& path) {
-  const auto file = read_text_file(path);
+  ConfigInputs inputs;
+  return load_config(path, inputs);
+}
+
+crdt::Result<Config> load_config(const std::string& path, ConfigInputs& inputs) {
+  const auto file = inputs.read(path);
   if (!file) {
     const char* hint = is_missing_file(path) ? "; muster init makes a configuration" : "";
     return crdt::Error(file.error().message + hint);
   }
   nlohmann::json json;
   if (const auto parsed = parse_json_file(file->text, path, json); !parsed) return parsed.error();
-  Loader loader(json, std::filesystem::absolute(path).parent_path());
+  Loader loader(json, std::filesystem::absolute(path).parent_path(), inputs);
   loader.load();
   if (loader.error) return crdt::Error(path + ": " + loader.error->message);
-  loader.config.files.push_back(path);
+  loader.config.file = std::filesystem::absolute(path).string();
   return std::move(loader.config);
 }
 

@@ -11,6 +11,8 @@
 #include <vector>
 
 #include "crdt/base/result.h"
+#include "node/config/inputs.h"
+#include "node/config/reader.h"
 #include "node/net/slack_api_config.h"
 #include "node/os/log.h"
 #include "node/replica/replica.h"
@@ -40,7 +42,11 @@ struct Config {
   bool allow_private_addresses = false;  // For picture URLs.
   bool accept_restored = false;  // On the command line only: serve a copy although nobody vouches.
   std::vector<std::string> warnings;
-  std::vector<std::string> files;  // That it was read from.
+  std::string file;     // Its absolute path.
+  ConfigValues values;  // Secrets appear only as fingerprints.
+
+  // Returns the Slack secrets that a joining peer receives, one per line.
+  [[nodiscard]] std::string member_secrets() const;
 
   [[nodiscard]] bool admits_no_workspace() const {
     return replica.app.oauth() && replica.app.workspaces.empty() && slack_api.token.empty();
@@ -51,6 +57,8 @@ inline constexpr const char* kNoWorkspaceWarning =
     "no workspace may install the app, because slack.workspaces is empty and there is no bot token";
 
 [[nodiscard]] crdt::Result<Config> load_config(const std::string& path);
+// Also adds the files that it tried to read to `inputs`, even if it fails.
+[[nodiscard]] crdt::Result<Config> load_config(const std::string& path, ConfigInputs& inputs);
 
 // Whose store a configuration is about. Its secrets may not be readable for whoever asks.
 struct StorePlace {

@@ -2,6 +2,7 @@
 
 #include <cstdlib>
 
+#include "gossip/crypto/secret_mark.h"
 #include "node/os/log.h"
 #include "node/os/text_file.h"
 
@@ -35,7 +36,7 @@ std::string ConfigFiles::read(const SecretSource& source, std::string_view hint)
     const char* value = std::getenv(source.variable.c_str());
     return std::string(without_padding(value == nullptr ? "" : value));
   }
-  const auto file = read_text_file(source.file);
+  const auto file = inputs_.read(source.file);
   if (!file) {
     fail(source.key, file.error().message + std::string(is_missing_file(source.file) ? hint : ""));
     return "";
@@ -44,8 +45,24 @@ std::string ConfigFiles::read(const SecretSource& source, std::string_view hint)
     config_.warnings.push_back("every user of this machine can read " + source.file +
                                "; chmod 600 it");
   }
-  config_.files.push_back(source.file);
+  record_contents(source.key, file->text);
   return std::string(without_padding(file->text));
+}
+
+std::string ConfigFiles::read_optional(const SecretSource& source) {
+  if (!source.is_set()) return "";
+  if (source.file.empty() || !is_missing_file(source.file)) return read(source);
+  watch(source.key, source.file);
+  return "";
+}
+
+void ConfigFiles::watch(std::string_view key, const std::string& file) {
+  if (const auto contents = inputs_.read(file)) record_contents(key, contents->text);
+}
+
+void ConfigFiles::record_contents(std::string_view key, std::string_view text) {
+  const std::uint64_t mark = gossip::secret_mark(without_padding(text));
+  if (mark != 0) root_.record(key, std::to_string(mark));
 }
 
 std::string ConfigFiles::require(const SecretSource& source, std::string_view hint) {
@@ -56,10 +73,14 @@ std::string ConfigFiles::require(const SecretSource& source, std::string_view hi
 
 std::string ConfigFiles::require_line(const SecretSource& source, std::string_view hint) {
   std::string secret = require(source, hint);
+  check_line(source, secret);
+  return secret;
+}
+
+void ConfigFiles::check_line(const SecretSource& source, std::string_view secret) {
   if (escape_control(secret) != secret) {
     fail(source.key, source.name() + " must contain only the secret, as one line of UTF-8");
   }
-  return secret;
 }
 
 void ConfigFiles::run_deferred() {

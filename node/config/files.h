@@ -33,9 +33,10 @@ struct SecretSource {
 
 class ConfigFiles {
  public:
-  // Reports errors to `root`, and warnings and the files read to `config`.
-  ConfigFiles(std::filesystem::path folder, ConfigReader& root, Config& config)
-      : folder_(std::move(folder)), root_(root), config_(config) {}
+  // Reports errors to `root`, warnings to `config`, and the files that it reads to `inputs`.
+  ConfigFiles(std::filesystem::path folder, ConfigReader& root, Config& config,
+              ConfigInputs& inputs)
+      : folder_(std::move(folder)), root_(root), config_(config), inputs_(inputs) {}
 
   // Resolves a path against the configuration's folder. An empty path stays empty.
   [[nodiscard]] std::string path(const std::string& text) const;
@@ -45,10 +46,18 @@ class ConfigFiles {
 
   // Returns the secret without padding. `hint` is appended to the error for a missing file.
   [[nodiscard]] std::string read(const SecretSource& source, std::string_view hint = {});
+  // Like read(), but an unset source or a missing file yields an empty secret.
+  [[nodiscard]] std::string read_optional(const SecretSource& source);
   // Like read(), but an empty secret is an error too.
   [[nodiscard]] std::string require(const SecretSource& source, std::string_view hint = {});
   // Like require(), but the secret must be a single line.
   [[nodiscard]] std::string require_line(const SecretSource& source, std::string_view hint = {});
+
+  // Fails unless `secret` is a single line without control characters.
+  void check_line(const SecretSource& source, std::string_view secret);
+
+  // Makes the contents of a file that is read elsewhere part of the value of `key`.
+  void watch(std::string_view key, const std::string& file);
 
   void fail(std::string_view key, const std::string& what) { root_.fail(key, what); }
 
@@ -57,9 +66,12 @@ class ConfigFiles {
   void run_deferred();
 
  private:
+  void record_contents(std::string_view key, std::string_view text);
+
   std::filesystem::path folder_;
   ConfigReader& root_;
   Config& config_;
+  ConfigInputs& inputs_;
   std::vector<std::function<void()>> deferred_;
 };
 

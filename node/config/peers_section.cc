@@ -41,15 +41,11 @@ void load_peer_list(ConfigReader& section, ReplicaConfig& replica) {
 
 void read_roster_settings(ConfigFiles& files, Config& config) {
   gossip::Config& gossip = config.replica.gossip;
+  files.watch("peers.membership_file", config.membership_file);
   auto membership = load_membership(config.membership_file, gossip.cluster);
   if (!membership) return files.fail("peers.membership_file", membership.error().message);
   gossip.operators = std::move(membership->operators);
   gossip.roster = std::move(membership->entries);
-  // A joining peer receives these, one per line.
-  gossip.member_secrets = config.replica.signing_secret;
-  const SlackApiConfig& api = config.slack_api;
-  if (!api.token.empty() || !api.app_token.empty()) gossip.member_secrets += '\n' + api.token;
-  if (!api.app_token.empty()) gossip.member_secrets += '\n' + api.app_token;
 }
 
 void read_cluster_secret(const SecretSource& source, ConfigFiles& files, gossip::Config& gossip) {

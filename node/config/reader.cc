@@ -31,9 +31,11 @@ std::size_t edits_between(std::string_view a, std::string_view b) {
   return row.back();
 }
 
-// The library's sentence without its own name: "line 3, column 5: ...".
+// Returns "line 3, column 5: ...", without the library's name and the text that it quotes, which
+// could be a misplaced secret.
 std::string where_of(const nlohmann::json::parse_error& error) {
-  const std::string what = error.what();
+  const std::string_view whole = error.what();
+  const std::string what(whole.substr(0, whole.find("; last read")));
   const std::size_t at = what.find("line ");
   return at == std::string::npos ? what : what.substr(at);
 }
@@ -62,12 +64,14 @@ crdt::Result<void> parse_json_file(std::string_view text, const std::string& pat
     return {};
   } catch (const nlohmann::json::parse_error& error) {
     return crdt::Error(path + " is not JSON: " + where_of(error));
+  } catch (const nlohmann::json::out_of_range&) {
+    return crdt::Error(path + ": a number is too large");
   }
 }
 
 ConfigReader::ConfigReader(const nlohmann::json& value, std::string place,
-                           std::optional<crdt::Error>& error)
-    : value_(&value), place_(std::move(place)), error_(&error) {
+                           std::optional<crdt::Error>& error, ConfigValues* values)
+    : value_(&value), place_(std::move(place)), error_(&error), values_(values) {
   if (value_->is_object()) return;
   fail("", "expected an object, {...}");
   value_ = &empty_object();
@@ -82,7 +86,15 @@ void ConfigReader::fail(std::string_view key, const std::string& what) {
   if (!*error_) *error_ = crdt::Error(escape_control(place_of(key) + ": " + what));
 }
 
+void ConfigReader::record(std::string_view key, std::string_view text) {
+  if (values_ == nullptr) return;
+  const std::string place = place_of(key);
+  std::string& value = (*values_)[place.substr(0, place.find('['))];
+  if (!text.empty()) value.append(text).append("\n");
+}
+
 const nlohmann::json* ConfigReader::find(std::string_view key) {
+  record(key, "");
   if (std::find(asked_.begin(), asked_.end(), key) == asked_.end()) asked_.emplace_back(key);
   const auto found = value_->find(std::string(key));
   return found == value_->end() ? nullptr : &*found;
@@ -99,6 +111,7 @@ std::string ConfigReader::text(std::string_view key) {
   } else if (found->get_ref<const std::string&>().empty()) {
     fail(key, "must not be empty");
   } else {
+    record(key, found->get_ref<const std::string&>());
     return *found;
   }
   return "";
@@ -106,16 +119,22 @@ std::string ConfigReader::text(std::string_view key) {
 
 std::string ConfigReader::text_or(std::string_view key, std::string_view fallback) {
   const nlohmann::json* found = find(key);
-  if (found == nullptr) return std::string(fallback);
-  if (found->is_string()) return *found;
-  fail(key, "expected a string");
-  return "";
+  if (found != nullptr && !found->is_string()) {
+    fail(key, "expected a string");
+    return "";
+  }
+  std::string value = found == nullptr ? std::string(fallback) : found->get<std::string>();
+  record(key, value);
+  return value;
 }
 
 std::uint64_t ConfigReader::number_or(std::string_view key, std::uint64_t fallback,
                                       std::uint64_t min, std::uint64_t max) {
   const nlohmann::json* found = find(key);
-  if (found == nullptr) return fallback;
+  if (found == nullptr) {
+    record(key, std::to_string(fallback));
+    return fallback;
+  }
   const std::string range = std::to_string(min) + " to " + std::to_string(max);
   if (!found->is_number_unsigned()) {
     fail(key, "expected a whole number, " + range);
@@ -126,6 +145,7 @@ std::uint64_t ConfigReader::number_or(std::string_view key, std::uint64_t fallba
     fail(key, std::to_string(number) + " is out of range: " + range);
     return fallback;
   }
+  record(key, std::to_string(number));
   return number;
 }
 
@@ -137,10 +157,11 @@ std::chrono::seconds ConfigReader::seconds_or(std::string_view key, std::chrono:
 
 bool ConfigReader::flag_or(std::string_view key, bool fallback) {
   const nlohmann::json* found = find(key);
-  if (found == nullptr) return fallback;
-  if (found->is_boolean()) return found->get<bool>();
-  fail(key, "expected true or false");
-  return fallback;
+  const bool given = found != nullptr && found->is_boolean();
+  if (found != nullptr && !given) fail(key, "expected true or false");
+  const bool value = given ? found->get<bool>() : fallback;
+  record(key, value ? "true" : "false");
+  return value;
 }
 
 std::string ConfigReader::name(std::string_view key) {
@@ -167,12 +188,13 @@ std::vector<std::string> ConfigReader::trimmed_list(std::string_view key) {
     if (item.is_string()) all.emplace_back(without_padding(item.get_ref<const std::string&>()));
   }
   if (!found->is_array() || all.size() != found->size()) fail(key, "expected a list of strings");
+  for (const std::string& item : all) record(key, item);
   return all;
 }
 
 ConfigReader ConfigReader::object(std::string_view key) {
   const nlohmann::json* found = find(key);
-  return {found == nullptr ? empty_object() : *found, place_of(key), *error_};
+  return {found == nullptr ? empty_object() : *found, place_of(key), *error_, values_};
 }
 
 std::vector<ConfigReader> ConfigReader::list(std::string_view key) {
@@ -184,7 +206,7 @@ std::vector<ConfigReader> ConfigReader::list(std::string_view key) {
     return all;
   }
   for (std::size_t i = 0; i < found->size(); ++i) {
-    all.emplace_back((*found)[i], place_of(key) + "[" + std::to_string(i) + "]", *error_);
+    all.emplace_back((*found)[i], place_of(key) + "[" + std::to_string(i) + "]", *error_, values_);
   }
   return all;
 }

@@ -7,6 +7,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <map>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
@@ -21,10 +22,15 @@ namespace node {
 [[nodiscard]] crdt::Result<void> parse_json_file(std::string_view text, const std::string& path,
                                                  nlohmann::json& json);
 
+// For each key that a reader asked for, such as "log.level", a text that changes when the key's
+// value does. An absent key has the text of its default.
+using ConfigValues = std::map<std::string, std::string, std::less<>>;
+
 class ConfigReader {
  public:
-  // All arguments outlive the reader.
-  ConfigReader(const nlohmann::json& value, std::string place, std::optional<crdt::Error>& error);
+  // All arguments outlive the reader. It records what it reads in `values`, unless that is null.
+  ConfigReader(const nlohmann::json& value, std::string place, std::optional<crdt::Error>& error,
+               ConfigValues* values = nullptr);
 
   [[nodiscard]] std::string text(std::string_view key);  // Required and not empty.
   [[nodiscard]] std::string text_or(std::string_view key, std::string_view fallback);
@@ -43,6 +49,9 @@ class ConfigReader {
   [[nodiscard]] std::string trimmed_or(std::string_view key, std::string_view fallback);
   [[nodiscard]] std::vector<std::string> trimmed_list(std::string_view key);
 
+  // Adds `text` to the recorded value of `key`. The items of a list count as the list's value.
+  void record(std::string_view key, std::string_view text);
+
   // After the last key.
   void refuse_unknown();
 
@@ -59,6 +68,7 @@ class ConfigReader {
   const nlohmann::json* value_;
   std::string place_;
   std::optional<crdt::Error>* error_;
+  ConfigValues* values_;
   std::vector<std::string> asked_;
 };
 

@@ -40,8 +40,23 @@ void load_signing_secret(ConfigReader& section, ConfigFiles& files, bool socket_
                                kWhereSecretIs + ". Socket Mode needs app_token_file instead");
   }
   files.defer([source, &files, &secret] {
-    secret = files.require(source, kWhereSecretIs);
+    secret = files.require_line(source, kWhereSecretIs);
     refuse_slack_token(secret, source, files);
+  });
+}
+
+// The file may be missing or empty, so that it needs to exist only during a rotation.
+void load_previous_signing_secret(ConfigReader& section, ConfigFiles& files,
+                                  ReplicaConfig& replica) {
+  const SecretSource source = files.source(section, "previous_signing_secret");
+  if (!source.is_set()) return;
+  files.defer([source, &files, &replica] {
+    if (replica.signing_secret.empty()) {
+      files.fail(source.key, "has no effect without signing_secret_file or signing_secret_env");
+    }
+    replica.previous_signing_secret = files.read_optional(source);
+    files.check_line(source, replica.previous_signing_secret);
+    refuse_slack_token(replica.previous_signing_secret, source, files);
   });
 }
 
@@ -49,9 +64,7 @@ void load_signing_secret(ConfigReader& section, ConfigFiles& files, bool socket_
 void read_bot_token(const SecretSource& source, ConfigFiles& files, Config& config) {
   SlackApiConfig& api = config.slack_api;
   const slack::AppSettings& app = config.replica.app;
-  if (!source.variable.empty() || (source.is_set() && !is_missing_file(source.file))) {
-    api.token = files.read(source);
-  }
+  api.token = files.read_optional(source);
   config.replica.slack_calls = app.oauth() || !api.token.empty();
   if (!api.token.empty()) {
     if (const auto valid = check_token(api.token); !valid) {
@@ -110,6 +123,7 @@ void load_slack_section(ConfigReader section, ConfigFiles& files, Config& config
   config.slack_listen = section.address("listen");
   const bool socket_mode = load_app_token(section, files, config.slack_api.app_token);
   load_signing_secret(section, files, socket_mode, config.replica.signing_secret);
+  load_previous_signing_secret(section, files, config.replica);
   const SecretSource token = files.source(section, "bot_token");
   files.defer([token, &files, &config] { read_bot_token(token, files, config); });
 

@@ -123,6 +123,16 @@ struct PictureAnswer {
   bool operator==(const PictureAnswer&) const = default;
 };
 
+// How the running settings relate to the configuration file.
+struct ReloadStatus {
+  std::string file;                           // The configuration's absolute path.
+  std::uint64_t reloads = 0;                  // Reloads that changed a setting.
+  std::string error{};                        // Why the files are not applied. Empty if they are.
+  std::vector<std::string> restart_needed{};  // Keys whose new value is not in effect.
+
+  bool operator==(const ReloadStatus&) const = default;
+};
+
 // What the shell measured of its machine. It says so before every request of an operator.
 struct SystemFacts {
   std::uint64_t store_bytes = 0;         // In the store's own pages.
@@ -138,6 +148,7 @@ struct SystemFacts {
   std::uint64_t link_bytes_received = 0;
   std::string metrics{};       // Prometheus text for what the shell measures.
   std::string export_error{};  // Why the last export to S3 failed. Empty if it succeeded.
+  ReloadStatus config{};
 
   bool operator==(const SystemFacts&) const = default;
 };

@@ -32,6 +32,7 @@ struct ReplicaConfig {
   std::string name;   // This node's name, as operators call it.
   char letter = 'a';  // Shown in task numbers minted during a split; unique in the cluster.
   std::string signing_secret;            // Slack's.
+  std::string previous_signing_secret;   // Also accepted, unless it is empty.
   bool draining = false;                 // As after the event Draining.
   std::vector<AdminToken> admin_tokens;  // Whoever shows none of these is told nothing.
   bool debug_notices = false;  // Whether Notices of Level::kDebug are wanted: one for each change.

@@ -68,6 +68,13 @@ bool Driver::submit(Event event) {
   return true;
 }
 
+void Driver::reconfigure(ReplicaConfig config) {
+  config.draining = config_.draining;
+  config_ = std::move(config);
+  replica_->reconfigure(config_);
+  queue_.emplace_back(Wake{});
+}
+
 std::optional<crdt::Instant> Driver::wake_at() const {
   if (!probe_at_) return wake_at_;
   return wake_at_ ? std::min(*wake_at_, *probe_at_) : *probe_at_;

@@ -73,6 +73,10 @@ class Driver {
   // that grow in the order of submission.
   [[nodiscard]] bool submit(Event event);
 
+  // Reconfigures the current Replica and all later ones, and queues a Wake. See
+  // Replica::reconfigure(). REQUIRES that no batch is running.
+  void reconfigure(ReplicaConfig config);
+
   [[nodiscard]] bool idle() const { return queue_.empty(); }
   [[nodiscard]] std::size_t queued() const { return queue_.size(); }
 

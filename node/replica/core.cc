@@ -36,6 +36,12 @@ void ReplicaCore::start_replication(crdt::Rng& rng, crdt::Transaction& txn) {
   peer.emplace(config.gossip, config.name, crdt::draw_seed(rng), self, repository);
 }
 
+void ReplicaCore::reconfigure(ReplicaConfig next) {
+  if (peer) peer->set_secrets(gossip::secret_mark(next.signing_secret), next.gossip.member_secrets);
+  next.gossip = std::move(config.gossip);  // It holds what was derived at construction.
+  config = std::move(next);
+}
+
 crdt::Result<crdt::Repository::Outcome> ReplicaCore::commit(const crdt::Change& change) {
   CHECK(peer.has_value());
   auto outcome = repository.apply(change);

@@ -21,6 +21,9 @@ struct ReplicaCore {
   // Makes the store writable and creates the gossip peer, which announces config.gossip.features.
   void start_replication(crdt::Rng& rng, crdt::Transaction& txn);
 
+  // See Replica::reconfigure().
+  void reconfigure(ReplicaConfig next);
+
   // Applies a local change and, if it changed anything, pushes it. REQUIRES !read_only().
   [[nodiscard]] crdt::Result<crdt::Repository::Outcome> commit(const crdt::Change& change);
 

@@ -44,6 +44,11 @@ class Replica::Impl {
     return std::exchange(core_.effects, {});
   }
 
+  void reconfigure(const ReplicaConfig& config) {
+    slack_.reconfigure(config);
+    core_.reconfigure(config);
+  }
+
  private:
   void on(const Now& now, const HttpRequest& request) {
     if (is_socket_probe(request)) {
@@ -149,6 +154,7 @@ class Replica::Impl {
     Status status = reporter_.status(now);
     status.not_ready = health_.why_not_ready(now);
     status.retention = retention_.status();
+    status.since_secret_change = slack_.since_secret_change();
     calls_.add_to(status);
     for (const auto& host : features_) {
       host->add_to(status);
@@ -181,6 +187,8 @@ Replica::Replica(const ReplicaConfig& config, const crdt::Rng::Seed& seed, const
     : impl_(std::make_unique<Impl>(config, crdt::Rng(seed), now, txn, mode)) {}
 
 Replica::~Replica() = default;
+
+void Replica::reconfigure(const ReplicaConfig& config) { impl_->reconfigure(config); }
 
 Effects Replica::step(const Now& now, crdt::Transaction& txn, const Event& event) {
   return impl_->step(now, txn, event);

@@ -32,6 +32,10 @@ class Replica {
 
   [[nodiscard]] Effects step(const crdt::Now& now, crdt::Transaction& txn, const Event& event);
 
+  // Replaces the configuration between two batches. The next batch announces the change to peers.
+  // REQUIRES that only settings which can be reloaded differ (node/config/keys.cc).
+  void reconfigure(const ReplicaConfig& config);
+
  private:
   class Impl;
   std::unique_ptr<Impl> impl_;

@@ -6,6 +6,15 @@
 
 namespace node {
 
+void SlackEndpoint::reconfigure(const ReplicaConfig& next) {
+  if (next.signing_secret == core_.config.signing_secret &&
+      next.previous_signing_secret == core_.config.previous_signing_secret) {
+    return;
+  }
+  verifier_ = slack::Verifier(next.signing_secret, next.previous_signing_secret);
+  since_secret_change_ = SignatureCounts{};
+}
+
 void SlackEndpoint::serve(const crdt::Now& now, const HttpRequest& http) {
   if (core_.config.signing_secret.empty()) {  // Anyone can sign with an empty secret.
     ++core_.counters.slack_rejected;
@@ -68,6 +77,10 @@ void SlackEndpoint::observe_signature(const crdt::Now& now, const slack::HttpReq
                                       slack::Verdict verdict) {
   using slack::Verdict;
   if (verdict == Verdict::kForged) ++core_.counters.slack_forged;
+  if (since_secret_change_) {
+    if (verdict == Verdict::kForged) ++since_secret_change_->forged;
+    if (verdict == Verdict::kGenuine) ++since_secret_change_->genuine;
+  }
   const bool untimely = verdict == Verdict::kStale || verdict == Verdict::kFuture;
   const auto stamp = slack::parse_timestamp(request.timestamp.value);
   if (!stamp || !(verdict == Verdict::kGenuine || untimely)) return;

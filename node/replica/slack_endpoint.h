@@ -2,6 +2,8 @@
 // Slack's time from their timestamps, and passes them to the router.
 #pragma once
 
+#include <optional>
+
 #include "node/replica/request_router.h"
 #include "slack/inbound/http.h"
 
@@ -10,7 +12,15 @@ namespace node {
 class SlackEndpoint {
  public:
   SlackEndpoint(ReplicaCore& core, RequestRouter& router)
-      : core_(core), router_(router), verifier_(core.config.signing_secret) {}
+      : core_(core),
+        router_(router),
+        verifier_(core.config.signing_secret, core.config.previous_signing_secret) {}
+
+  // Adopts the signing secrets of `next`. REQUIRES that the core still has the old configuration.
+  void reconfigure(const ReplicaConfig& next);
+  [[nodiscard]] const std::optional<SignatureCounts>& since_secret_change() const {
+    return since_secret_change_;
+  }
 
   void serve(const crdt::Now& now, const HttpRequest& http);
 
@@ -30,6 +40,7 @@ class SlackEndpoint {
   ReplicaCore& core_;
   RequestRouter& router_;
   slack::Verifier verifier_;
+  std::optional<SignatureCounts> since_secret_change_;
 };
 
 }  // namespace node

@@ -31,6 +31,7 @@ crdt::Result<std::unique_ptr<OutboundServices>> OutboundServices::open(boost::as
                                                                        const Config& config,
                                                                        Intake& intake, Log& log) {
   std::unique_ptr<OutboundServices> services(new OutboundServices(intake, log));
+  services->bot_token_ = config.slack_api.token;
   if (config.s3) {
     auto s3 = S3Client::open(io, *config.s3);
     if (!s3) return crdt::Error("cannot use S3: " + s3.error().message);
@@ -73,12 +74,21 @@ crdt::Result<void> OutboundServices::open_pictures(boost::asio::io_context& io,
   return {};
 }
 
+void OutboundServices::reconfigure(const Config& config) {
+  bot_token_ = config.slack_api.token;
+  telemetry_->reconfigure(config.telemetry);
+}
+
 void OutboundServices::perform(Effects& effects) {
   for (ApiCall& call : effects.calls) {
     slack_call_starts_[call.call] = read_clock().steady;
+    if (call.token.empty()) call.token = bot_token_;
     slack_->call(std::move(call));
   }
-  for (PictureCall& call : effects.pictures) pictures_->call(std::move(call));
+  for (PictureCall& call : effects.pictures) {
+    if (call.token.empty()) call.token = bot_token_;
+    pictures_->call(std::move(call));
+  }
   telemetry_->record(effects.samples);
 }
 

@@ -7,6 +7,7 @@
 #include <boost/asio/io_context.hpp>
 #include <map>
 #include <memory>
+#include <string>
 #include <string_view>
 
 #include "node/config/config.h"
@@ -25,6 +26,9 @@ class OutboundServices {
   [[nodiscard]] static crdt::Result<std::unique_ptr<OutboundServices>> open(
       boost::asio::io_context& io, const Config& config, Intake& intake, Log& log);
 
+  // Adopts the bot token and the telemetry settings.
+  void reconfigure(const Config& config);
+
   // Consumes the calls, pictures and samples of `effects`.
   void perform(Effects& effects);
 
@@ -40,6 +44,7 @@ class OutboundServices {
 
   Intake& intake_;
   Log& log_;
+  std::string bot_token_;         // For calls that have no token of their own.
   std::unique_ptr<S3Client> s3_;  // Null unless S3 is configured.
   std::unique_ptr<Telemetry> telemetry_;
   std::unique_ptr<SlackClient> slack_;  // Null unless ReplicaConfig::slack_calls is set.

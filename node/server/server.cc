@@ -81,13 +81,15 @@ bool lost_its_data(const std::string& dir) {
 
 }  // namespace
 
-Server::Server(Log& log)
+Server::Server(const Config& config, Log& log)
     : log_(log),
       rng_(seed_from_system()),
       signals_(io_, SIGTERM, SIGINT),
+      reloader_(config, log, [this](const Config& next) { return reconfigure(next); }),
       wake_timer_(io_.get_executor()),
       stop_timer_(io_.get_executor()),
       watchdog_timer_(io_.get_executor()),
+      reload_timer_(io_.get_executor()),
       service_manager_(ServiceManager::from_environment()) {
   struct sigaction before {};
   const bool ignored = ::sigaction(SIGHUP, nullptr, &before) == 0 && before.sa_handler == SIG_IGN;
@@ -98,7 +100,7 @@ Server::~Server() = default;
 
 boost::system::result<std::unique_ptr<Server>, StartFailure> Server::open(const Config& config,
                                                                           Log& log) {
-  std::unique_ptr<Server> server(new Server(log));
+  std::unique_ptr<Server> server(new Server(config, log));
   if (const auto stored = server->open_store(config); !stored) {
     server.reset();  // And with it the store's lock.
     return StartFailure{stored.error(), !may_pass(config)};
@@ -113,19 +115,12 @@ boost::system::result<std::unique_ptr<Server>, StartFailure> Server::open(const 
   if (const auto opened = server->open_socket_mode(config); !opened) {
     return StartFailure{opened.error()};
   }
-  server->drain_ = config.drain;
-  server->data_dir_ = config.data_dir;
-  server->disk_reserve_bytes_ = config.disk_reserve_bytes;
   crdt::Rng::Seed seed{};
   server->rng_.fill(seed);
   Performer& performer = *server;
-  ReplicaConfig replica = config.replica;
-  replica.gossip.software = "muster " + std::string(kVersion);
-  replica.utc_offset = utc_offset_of;
-  replica.admin_tokens = server->tokens_ = server->open_access(config.data_dir);
-  replica.debug_notices = log.writes(Level::kDebug);
-  server->driver_ =
-      std::make_unique<Driver>(*server->store_, performer, std::move(replica), seed, read_clock());
+  server->tokens_ = server->open_access(config.data_dir);
+  server->driver_ = std::make_unique<Driver>(*server->store_, performer,
+                                             server->replica_config(config), seed, read_clock());
   server->driver_->time_events_with([] { return read_clock().steady; });
   if (!server->driver_->read_only()) note_served(config, log);
   return server;
@@ -251,22 +246,55 @@ crdt::Result<void> Server::open_socket_mode(const Config& config) {
   return {};
 }
 
+ReplicaConfig Server::replica_config(const Config& config) const {
+  ReplicaConfig replica = config.replica;
+  replica.gossip.software = "muster " + std::string(kVersion);
+  replica.gossip.member_secrets = config.member_secrets();
+  replica.utc_offset = utc_offset_of;
+  replica.admin_tokens = tokens_;
+  replica.debug_notices = log_.writes(Level::kDebug);
+  return replica;
+}
+
+// The log comes first, because it is the only step that can fail.
+crdt::Result<void> Server::reconfigure(const Config& config) {
+  if (const auto reopened = log_.reconfigure(config.log); !reopened) return reopened;
+  slack_->set_limits(config.body_bytes_max, config.connections_max);
+  slack_->set_log_requests(log_.writes(Level::kDebug));
+  admin_->set_log_requests(log_.writes(Level::kDebug));
+  lmdb_->set_disk_reserve(config.disk_reserve_bytes);
+  outbound_->reconfigure(config);
+  if (socket_mode_) socket_mode_->reconfigure(config.slack_api.app_token, config.body_bytes_max);
+  driver_->reconfigure(replica_config(config));
+  schedule_turn();
+  return {};
+}
+
+void Server::poll_config() {
+  reloader_.poll();
+  reload_timer_.expires_after(ConfigReloader::kPollEvery);
+  reload_timer_.async_wait([this](error_code error) {
+    if (!error) poll_config();
+  });
+}
+
 void Server::run() {
   service_manager_.tell("READY=1");
   journal_due_ = read_clock().steady + kCheckJournalEvery;  // Opening the store has read it.
   keep_watchdog_calm();
   wait_for_signal();
+  poll_config();
   arm_wake();
   io_.run();
 }
 
 SystemFacts Server::measure(const HttpRequest& request) const {
-  const DiskSpace disk = disk_space_of(data_dir_);
+  const DiskSpace disk = disk_space_of(reloader_.running().data_dir);
   SystemFacts facts;
   facts.store_bytes = store_->size().used_bytes;
   facts.disk_free_bytes = disk.free_bytes;
   facts.disk_bytes = disk.bytes;
-  facts.disk_reserve_bytes = disk_reserve_bytes_;
+  facts.disk_reserve_bytes = reloader_.running().disk_reserve_bytes;
   facts.journal_pages = store_->journal_pages();
   facts.commits = store_->commits();
   facts.descriptors = open_descriptors();
@@ -275,6 +303,7 @@ SystemFacts Server::measure(const HttpRequest& request) const {
   facts.link_bytes_sent = peers_->bytes_sent();
   facts.link_bytes_received = peers_->bytes_received();
   facts.export_error = outbound_->telemetry().export_error();
+  facts.config = reloader_.status();
   if (request.target.starts_with("/metrics")) {
     facts.metrics = outbound_->telemetry().to_prometheus();
     if (socket_mode_) facts.metrics += socket_mode_->metrics();
@@ -394,7 +423,7 @@ void Server::on_signal(int number) {
   switch (stage_) {
     case Stage::kServing:
       service_manager_.tell("STOPPING=1");
-      if (number != SIGINT && drain_.count() > 0) return begin_drain();
+      if (number != SIGINT && reloader_.running().drain.count() > 0) return begin_drain();
       return begin_stop();
     case Stage::kDraining:
       return begin_stop();
@@ -405,12 +434,13 @@ void Server::on_signal(int number) {
 
 void Server::begin_drain() {
   stage_ = Stage::kDraining;
+  const std::chrono::milliseconds drain = reloader_.running().drain;
   log_.write(Level::kInfo, "draining: /readyz says so; everything is served for another " +
-                               std::to_string(drain_.count()) + " ms");
+                               std::to_string(drain.count()) + " ms");
   static_cast<void>(submit(Draining{}));  // Never refused: it is no work.
   slack_->drain();
   if (socket_mode_) socket_mode_->stop([] {});
-  wait_then(drain_, [this] { begin_stop(); });
+  wait_then(drain, [this] { begin_stop(); });
 }
 
 void Server::begin_stop() {

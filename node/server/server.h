@@ -19,6 +19,7 @@
 #include "crdt/base/result.h"
 #include "crdt/base/rng.h"
 #include "node/config/config.h"
+#include "node/config/reloader.h"
 #include "node/core/intake.h"
 #include "node/disk/journal_file.h"
 #include "node/disk/lmdb_store.h"
@@ -61,7 +62,7 @@ class Server final : private Performer, private Intake {
   void run();
 
  private:
-  explicit Server(Log& log);
+  Server(const Config& config, Log& log);
 
   // Performer
   void perform(Effects&& effects) override;
@@ -79,6 +80,9 @@ class Server final : private Performer, private Intake {
   [[nodiscard]] crdt::Result<void> judge_standing(const Config& config);
   [[nodiscard]] crdt::Result<void> listen(const Config& config);
   [[nodiscard]] crdt::Result<void> open_socket_mode(const Config& config);
+  [[nodiscard]] ReplicaConfig replica_config(const Config& config) const;
+  [[nodiscard]] crdt::Result<void> reconfigure(const Config& config);
+  void poll_config();
   [[nodiscard]] SystemFacts measure(const HttpRequest& request) const;
   // REQUIRES the store is open and all listen.
   [[nodiscard]] std::vector<AdminToken> open_access(const std::string& data_dir);
@@ -107,12 +111,12 @@ class Server final : private Performer, private Intake {
   std::unique_ptr<SocketModeClient> socket_mode_;  // Null without an app-level token.
   std::unique_ptr<Driver> driver_;
   boost::asio::signal_set signals_;
-  std::string data_dir_;
+  ConfigReloader reloader_;         // Holds the settings that are in effect.
   std::vector<AdminToken> tokens_;  // Those beside the store.
-  std::uint64_t disk_reserve_bytes_ = 0;
   Timer wake_timer_;
   Timer stop_timer_;
   Timer watchdog_timer_;
+  Timer reload_timer_;
   std::optional<crdt::Instant> armed_for_;  // Never later than the driver's wake_at.
   std::uint64_t exchanges_ = 0;
   std::uint64_t links_ = 0;
@@ -121,7 +125,6 @@ class Server final : private Performer, private Intake {
   std::size_t looked_at_ = 0;    // How much was queued when the turn at hand last looked.
   enum class Stage { kServing, kDraining, kStopping };
   Stage stage_ = Stage::kServing;
-  std::chrono::milliseconds drain_{0};
   ServiceManager service_manager_;
   int still_open_ = 0;  // HTTP servers and clients with connections, while stopping.
 };

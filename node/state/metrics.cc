@@ -41,6 +41,15 @@ class Exposition {
     }
   }
 
+  // A line with the value 1 for each of `keys`, which must need no escaping.
+  void add_keys(const std::string& name, const std::vector<std::string>& keys,
+                const std::string& help) {
+    begin(name, help);
+    for (const std::string& key : keys) {
+      out_.append("muster_").append(name).append("{key=\"").append(key).append("\"} 1\n");
+    }
+  }
+
   [[nodiscard]] std::string take() { return std::move(out_); }
 
  private:
@@ -98,6 +107,11 @@ void add_system(Exposition& out, const SystemFacts& system) {
   out.add("memory_bytes", system.memory_bytes, "Resident memory of the process.");
   out.add("link_bytes_sent_total", system.link_bytes_sent, "Sent to other peers.");
   out.add("link_bytes_received_total", system.link_bytes_received, "Received from other peers.");
+  out.add("config_reloads_total", system.config.reloads, "Reloads that changed a setting.");
+  out.add("config_reload_failed", system.config.error.empty() ? 0 : 1,
+          "1 while the configuration is invalid and the old settings are in effect.");
+  out.add_keys("config_restart_needed", system.config.restart_needed,
+               "1 for each changed key that takes effect at the next restart.");
 }
 
 void add_peers(Exposition& out, const std::vector<PeerStatus>& peers) {

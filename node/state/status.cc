@@ -14,6 +14,14 @@ void count(slack::JsonWriter& json, std::string_view name, std::uint64_t value) 
   json.key(name).number(static_cast<std::int64_t>(value));
 }
 
+// Omits an empty list.
+void write_list(slack::JsonWriter& json, std::string_view name, const auto& strings) {
+  if (strings.empty()) return;
+  json.key(name).begin_array();
+  for (const std::string& text : strings) json.string(text);
+  json.end_array();
+}
+
 void write_features(slack::JsonWriter& json, const gossip::FeatureVersions& features) {
   if (features.empty()) return;
   json.key("features").begin_object();
@@ -35,6 +43,21 @@ void write(slack::JsonWriter& json, const SystemFacts& system) {
   count(json, "link_bytes_sent", system.link_bytes_sent);
   count(json, "link_bytes_received", system.link_bytes_received);
   if (!system.export_error.empty()) json.field("export_error", system.export_error);
+  json.end_object();
+}
+
+void write(slack::JsonWriter& json, const ReloadStatus& config) {
+  json.begin_object().field("file", config.file);
+  count(json, "reloads", config.reloads);
+  if (!config.error.empty()) json.field("error", config.error);
+  write_list(json, "restart_needed", config.restart_needed);
+  json.end_object();
+}
+
+void write(slack::JsonWriter& json, const SignatureCounts& signatures) {
+  json.begin_object();
+  count(json, "genuine", signatures.genuine);
+  count(json, "forged", signatures.forged);
   json.end_object();
 }
 
@@ -69,22 +92,14 @@ void write(slack::JsonWriter& json, const RetentionStatus& retention) {
   if (retention.before != crdt::WallTime{}) json.field("since", date_text(retention.before));
   if (retention.oldest) json.field("oldest", date_text(*retention.oldest));
   if (retention.documents > 0) count(json, "forgotten", retention.documents);
-  if (!retention.waits_for.empty()) {
-    json.key("waits_for").begin_array();
-    for (const std::string& name : retention.waits_for) json.string(name);
-    json.end_array();
-  }
+  write_list(json, "waits_for", retention.waits_for);
   if (retention.waits_for_slack) json.key("waits_for_slack").boolean(true);
   json.end_object();
 }
 
 void write_backlog_fields(slack::JsonWriter& json, const slack::Backlog& backlog) {
   count(json, "waiting", backlog.waiting);
-  if (!backlog.missing_scopes.empty()) {
-    json.key("missing_scopes").begin_array();
-    for (const std::string& scope : backlog.missing_scopes) json.string(scope);
-    json.end_array();
-  }
+  write_list(json, "missing_scopes", backlog.missing_scopes);
   if (!backlog.refused.empty()) {
     json.key("refused").begin_object();
     for (const auto& [where, error] : backlog.refused) json.field(where, error);
@@ -151,11 +166,7 @@ std::string to_json(const Status& status) {
   json.key("peers").begin_array();
   for (const gossip::PeerStatus& peer : status.peers) write(json, peer);
   json.end_array();
-  if (!status.roster_refused.empty()) {
-    json.key("roster_refused").begin_array();
-    for (const std::string& refusal : status.roster_refused) json.string(refusal);
-    json.end_array();
-  }
+  write_list(json, "roster_refused", status.roster_refused);
   write_features(json, status.features);
   json.key("retention");
   write(json, status.retention);
@@ -173,6 +184,12 @@ std::string to_json(const Status& status) {
   if (status.system) {
     json.key("system");
     write(json, *status.system);
+    json.key("config");
+    write(json, status.system->config);
+  }
+  if (status.since_secret_change) {
+    json.key("signatures_since_secret_change");
+    write(json, *status.since_secret_change);
   }
   json.key("counters").begin_object();
   for (const auto& [name, value] : status.counters) {

@@ -36,6 +36,12 @@ struct Counters {
   [[nodiscard]] std::map<std::string, std::uint64_t> by_name() const;
 };
 
+// The outcomes of checking Slack's signatures.
+struct SignatureCounts {
+  std::uint64_t genuine = 0;
+  std::uint64_t forged = 0;
+};
+
 // What is kept and what is not: node/state/retention.h.
 struct RetentionStatus {
   std::chrono::seconds keep{0};
@@ -73,6 +79,7 @@ struct Status {
   // Of Slack's clock; absent while no request came lately.
   std::optional<std::chrono::milliseconds> clock_ahead;
   std::string_view not_ready;  // What /readyz says, static; empty where this peer is ready.
+  std::optional<SignatureCounts> since_secret_change;  // Absent until a signing secret changes.
   RetentionStatus retention;
   BoardStatus boards;
   std::map<std::string, slack::Backlog> backlogs;  // Of other features with unfinished work.

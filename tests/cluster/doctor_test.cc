@@ -177,12 +177,15 @@ TEST_F(Doctor, FindsAKeyThatNoConfigurationHas) {
 // A slip in the file stops nobody who has read it.
 TEST_F(Doctor, DoesNotCallAPeerStoppedWhoseConfigurationItCannotRead) {
   const Peer a = make("a");
-  start(a);
+  Process& serving = start(a);
   write(a.config(), "{");
+  ASSERT_TRUE(serving.read_until("cannot reload")) << serving.output();
   const Diagnosis found = examine(a);
   EXPECT_EQ(found.code, 1);
-  EXPECT_EQ(found.found["findings"].size(), 1U);
+  EXPECT_EQ(found.found["running"], true);
   EXPECT_THAT(found.words("bad-configuration"), HasSubstr("is not JSON"));
+  EXPECT_THAT(found.words("failed-reload"),
+              AllOf(HasSubstr("keeps its old settings"), HasSubstr("is not JSON")));
 }
 
 TEST_F(Doctor, FindsThatThePeerDoesNotRunAndHasNoStore) {
@@ -400,16 +403,26 @@ TEST_F(Doctor, FindsThatThereAreTooFewDescriptors) {
               AllOf(HasSubstr("may open 512"), HasSubstr("LimitNOFILE")));
 }
 
-TEST_F(Doctor, SaysThatAChangedFileWaitsForARestart) {
+TEST_F(Doctor, NamesTheChangedKeysThatNeedARestart) {
   const Peer a = make("a");
-  start(a);
+  Process& serving = start(a);
   EXPECT_EQ(examine(a).words("changed-since-start"), "");
-  const fs::path secret = a.dir / "signing-secret";
-  fs::last_write_time(secret, fs::last_write_time(secret) + std::chrono::hours(1));
+  edit(a, "/retention_days", 30);
+  ASSERT_TRUE(serving.read_until("need a restart")) << serving.output();
   const Diagnosis found = examine(a);
   EXPECT_EQ(found.code, 0) << "it may be meant so";
   EXPECT_THAT(found.words("changed-since-start"),
-              AllOf(HasSubstr("signing-secret has changed"), HasSubstr("restart")));
+              AllOf(HasSubstr("retention_days"), HasSubstr("restart")));
+}
+
+TEST_F(Doctor, ForgetsAWrongSecretOnceItIsReplaced) {
+  const Peer a = make("a");
+  Process& serving = start(a);
+  for (int i = 0; i < 3; ++i) EXPECT_EQ(say(a, "right", std::chrono::seconds(0)).status, 401);
+  EXPECT_NE(examine(a).words("wrong-secret"), "");
+  write(a.dir / "signing-secret", "right");
+  ASSERT_TRUE(serving.read_until("reloaded")) << serving.output();
+  EXPECT_EQ(examine(a).code, 0);
 }
 
 TEST_F(Doctor, WhatCannotBeLookedAtIsExitCode2) {

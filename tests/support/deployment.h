@@ -87,7 +87,7 @@ class Deployment {
   }
   void kill(std::size_t peer) { peers_[peer].process->kill(); }
 
-  // These take effect at the next start().
+  // A running peer reloads what it can. The rest takes effect at the next start().
   void set_binary(std::size_t peer, const std::string& path) { peers_[peer].binary = path; }
   void set_bot_token(std::size_t peer, const std::string& token) {
     node::replace_file(dir(peer) + "/bot-token", token).value();

@@ -115,6 +115,7 @@ void add_serve(CLI::App& app, Action& action) {
                     "serve a restored or copied store at once, although no other peer has brought "
                     "what it may lack; for the last copy there is");
   command->footer(
+      "The peer reloads its configuration and Slack's secrets when their files change.\n"
       "SIGTERM drains first: for drain_ms of the configuration /readyz says 503, so that load\n"
       "balancers look elsewhere, and everything is served. A second one, or ctrl-C, skips that.\n"
       "Exit code 2: the line, the configuration or the store is wrong. 1: what it needs was not\n"

@@ -21,6 +21,7 @@
 #include "node/cli/common/store_place.h"
 #include "node/cli/diagnose/doctor_findings.h"
 #include "node/cli/diagnose/doctor_probe.h"
+#include "node/cli/diagnose/doctor_reload.h"
 #include "node/cli/diagnose/doctor_slack.h"
 #include "node/cli/diagnose/doctor_socket.h"
 #include "node/config/config.h"
@@ -49,7 +50,7 @@ struct DoctorOptions {
 // One look at one peer: what was found, and at what was looked.
 class Examination {
  public:
-  explicit Examination(const DoctorOptions& options) : options_(options) {}
+  explicit Examination(const DoctorOptions& options) : admin_(options.admin) {}
 
   void run() {
     look_at_config();
@@ -59,11 +60,11 @@ class Examination {
     look_at_peer();
     if (status_.is_object()) {
       look_at_status();
-      look_at_changes();
+      take(judge_reload(status_));
       const std::string data = data_dir_ + "/data.mdb";
       if (!data_dir_.empty() && ::access(data.c_str(), R_OK) == 0) look_at_store();
       look_at_links();
-    } else if (!blind_ && !(data_dir_.empty() && !options_.admin.config.empty())) {
+    } else if (!blind_ && !(data_dir_.empty() && !admin_.config.empty())) {
       look_at_what_is_stopped();  // Without its folder nobody knows whether it is.
     }
     std::stable_partition(findings_.begin(), findings_.end(),
@@ -125,8 +126,8 @@ class Examination {
   }
 
   void look_at_config() {
-    data_dir_ = options_.admin.data;
-    const std::string& path = options_.admin.config;
+    data_dir_ = admin_.data;
+    const std::string& path = admin_.config;
     if (path.empty() && data_dir_.empty()) return;
     const auto place = enter_place({path, data_dir_});
     if (path.empty()) return;
@@ -140,12 +141,14 @@ class Examination {
       data_dir_ = config_->data_dir;
       return;
     } else {
-      find(
-          "bad-configuration", config.error().message,
-          "correct that; a peer that is started so refuses to run, one that runs goes on with what "
-          "it read at its start");
+      find("bad-configuration", config.error().message,
+           "correct that. Until then the peer cannot start, and a running peer keeps its old "
+           "settings");
     }
-    if (place) data_dir_ = place->data_dir;
+    data_dir_ = place ? place->data_dir : data_dir_of_peer_using(path);
+    if (place || data_dir_.empty()) return;
+    admin_.data = data_dir_;
+    admin_.config.clear();
   }
 
   void look_at_files() {
@@ -169,7 +172,12 @@ class Examination {
 
   void look_at_slack() {
     if (config_ && config_->admits_no_workspace()) {
-      find("no-workspace", kNoWorkspaceWarning, "list the workspace ids and restart this peer");
+      find("no-workspace", kNoWorkspaceWarning, "list the workspace ids");
+    }
+    if (config_ && !config_->replica.previous_signing_secret.empty()) {
+      findings_.push_back({"previous-signing-secret",
+                           "the previous signing secret is still accepted",
+                           "remove it when the rotation is complete", false});
     }
     if (config_) take(examine_app_token(config_->slack_api, kSlackPatience));
     if (!config_ || (config_->slack_api.token.empty() && config_->slack_api.lacks.empty())) return;
@@ -211,10 +219,10 @@ class Examination {
 
   void look_at_peer() {
     if (blind_) return;
-    auto client = AdminClient::open(options_.admin);
+    auto client = AdminClient::open(admin_);
     if (!client) {
       unreached_ = client.error();
-      if (options_.admin.config.empty() && data_dir_.empty()) blind_ = client.error();
+      if (admin_.config.empty() && data_dir_.empty()) blind_ = client.error();
       return;
     }
     const auto answer = client->call("GET", "/status");
@@ -322,20 +330,6 @@ class Examination {
                            config_->connections_max));
   }
 
-  // What a peer reads it reads at its start, just before it takes the lock of its store.
-  void look_at_changes() {
-    if (!config_) return;
-    std::error_code unknown;
-    const auto started = fs::last_write_time(data_dir_ + "/lock", unknown);
-    for (const std::string& file : config_->files) {
-      if (unknown || fs::last_write_time(file, unknown) <= started || unknown) continue;
-      findings_.push_back({"changed-since-start",
-                           file + " has changed since this peer started, which goes on with what "
-                                  "it read then",
-                           "restart it for the change to count", false});
-    }
-  }
-
   void look_at_links() {
     if (status_.value("member_state", "") == "removed") return;  // Nobody links with it.
     const Json peers = status_.value("peers", Json::array());
@@ -383,7 +377,7 @@ class Examination {
 
   // Where one of them has just started, their link is a matter of a moment.
   [[nodiscard]] bool links_soon(const Json& peer) const {
-    auto client = AdminClient::open(options_.admin);
+    auto client = AdminClient::open(admin_);
     const auto until = std::chrono::steady_clock::now() + kProbePatience;
     while (client && std::chrono::steady_clock::now() < until) {
       const auto status = client->ask("GET", "/status");
@@ -402,7 +396,7 @@ class Examination {
   [[nodiscard]] bool has_roster() const { return !status_.value("member_state", "").empty(); }
 
   [[nodiscard]] std::string removal_of(const std::string& name) const {
-    return "muster peers remove " + name + " --force --config " + options_.admin.config +
+    return "muster peers remove " + name + " --force --config " + admin_.config +
            " --operator-key FILE";
   }
 
@@ -449,7 +443,7 @@ class Examination {
     }
   }
 
-  const DoctorOptions& options_;
+  AdminOptions admin_;
   std::optional<Config> config_;
   std::string data_dir_;
   Json status_;

@@ -46,10 +46,15 @@ bool is_true(const Json& object, const char* key) {
   return found != object.end() && found->is_boolean() && found->get<bool>();
 }
 
-void judge_slack(const Json& counters, std::vector<Finding>& findings) {
-  const std::uint64_t forged = count(counters, "slack_forged");
-  const std::uint64_t genuine = count(counters, "slack_commands") +
-                                count(counters, "slack_events") + count(counters, "slack_presses");
+void judge_slack(const Json& status, const Json& counters, std::vector<Finding>& findings) {
+  std::uint64_t forged = count(counters, "slack_forged");
+  std::uint64_t genuine = count(counters, "slack_commands") + count(counters, "slack_events") +
+                          count(counters, "slack_presses");
+  // Earlier requests say nothing about a secret that was reloaded since.
+  if (const auto since = status.find("signatures_since_secret_change"); since != status.end()) {
+    forged = count(*since, "forged");
+    genuine = count(*since, "genuine");
+  }
   const std::string refused = plural(forged, "request");
   if (forged >= kForgedMin && forged > genuine) {
     findings.push_back(
@@ -59,8 +64,8 @@ void judge_slack(const Json& counters, std::vector<Finding>& findings) {
              "only " +
              std::to_string(genuine) + " with one that was: the secret is most likely wrong",
          "compare the file or variable that slack.signing_secret_file or signing_secret_env names "
-         "with \"Basic Information\" > \"Signing Secret\" of your app at api.slack.com, then "
-         "restart this peer"});
+         "with \"Basic Information\" > \"Signing Secret\" of your app at api.slack.com. The "
+         "peer reloads a file automatically; a variable needs a restart"});
   } else if (forged >= kForgedNoise) {
     findings.push_back({"forged-requests",
                         refused + " came with a signature that is not Slack's, among " +
@@ -215,7 +220,7 @@ void judge_secrets(const Json& peer, std::vector<Finding>& findings) {
          name + " has another signing secret of Slack's than this peer: one of both "
                 "refuses what Slack sends",
          "give every peer the \"Signing Secret\" of your app at api.slack.com (Basic "
-         "Information), and restart those that changed, one after the other"});
+         "Information). A peer reloads a file automatically; a variable needs a restart"});
   }
   if (is_true(peer, "other_cluster_secret")) {
     findings.push_back({"different-cluster-secrets",
@@ -402,11 +407,11 @@ std::vector<Finding> judge_disk(std::uint64_t free_bytes, std::uint64_t bytes,
   const std::string left =
       size_text(free_bytes) + share(free_bytes, bytes) + " is free on " + where;
   if (free_bytes < reserve_bytes) {
-    return {{"full-disk",
-             left + ", less than store.disk_reserve_bytes (" + size_text(reserve_bytes) +
-                 "): changes are refused",
-             "free space there, and the peer goes on by itself; or lower "
-             "store.disk_reserve_bytes and restart it"}};
+    return {
+        {"full-disk",
+         left + ", less than store.disk_reserve_bytes (" + size_text(reserve_bytes) +
+             "): changes are refused",
+         "free space there or lower store.disk_reserve_bytes; the peer then goes on by itself"}};
   }
   if (free_bytes - reserve_bytes < kDiskFreeMin || free_bytes < bytes / 20) {
     return {{"nearly-full-disk",
@@ -433,7 +438,7 @@ std::vector<Finding> judge_descriptors(std::uint64_t used, std::uint64_t allowed
 std::vector<Finding> judge_status(const Json& status, const std::string& software) {
   std::vector<Finding> findings;
   const Json counters = status.value("counters", Json::object());
-  judge_slack(counters, findings);
+  judge_slack(status, counters, findings);
   judge_clock(status, counters, findings);
   judge_store(status, findings);
   judge_member(status, findings);

@@ -36,7 +36,7 @@ std::vector<Finding> judge(const std::string& url, const ApiAnswer& answer) {
                "), so no channel gets a board",
            std::string("copy ") + kWhereTokensAre +
                " into the file or variable that slack.bot_token_file or bot_token_env names, on "
-               "every peer, and restart them one after the other"}};
+               "every peer. A peer reloads a file automatically; a variable needs a restart"}};
 }
 
 }  // namespace

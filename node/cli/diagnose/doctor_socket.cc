@@ -11,8 +11,8 @@ namespace {
 
 constexpr const char* kReplaceAppToken =
     "create a token with the scope connections:write under \"Basic Information\" > \"App-Level "
-    "Tokens\" of your app, put it where slack.app_token_file or app_token_env points, and restart "
-    "this peer";
+    "Tokens\" of your app, and put it where slack.app_token_file or app_token_env points. The "
+    "peer reloads a file automatically; a variable needs a restart";
 constexpr const char* kCheckSocketRoute =
     "check that this machine can reach Slack, and that any firewall or slack.proxy allows "
     "WebSockets. The peer's log has the details, and it retries automatically";

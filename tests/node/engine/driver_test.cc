@@ -177,6 +177,24 @@ TEST_F(DriverTest, WhereWorkBetweenCommitsFailsTheReplicaIsBuiltAnewFromWhatIsSt
   EXPECT_THAT(list(), HasSubstr("one"));
 }
 
+TEST_F(DriverTest, NewSettingsApplyAtOnceAndSurviveARebuild) {
+  start();
+  node::ReplicaConfig next = config();
+  next.signing_secret = "rotated";
+  driver->reconfigure(next);
+  EXPECT_THAT(list(), HasSubstr("Refused"));
+  EXPECT_THAT(call_log, Not(Contains("drop links")));
+
+  loud_store.fail_ahead();
+  list();
+  ASSERT_THAT(call_log, Contains("drop links"));
+  EXPECT_THAT(list(), HasSubstr("Refused"));
+
+  next.previous_signing_secret = config().signing_secret;
+  driver->reconfigure(next);
+  EXPECT_THAT(list(), Not(HasSubstr("Refused")));
+}
+
 TEST_F(DriverTest, PerformsNothingBeforeTheCommit) {
   start();
   submit(command("add+one"));

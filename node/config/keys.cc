@@ -1,0 +1,146 @@
+#include "node/config/keys.h"
+
+#include <initializer_list>
+#include <string_view>
+
+namespace node {
+namespace {
+
+bool same_value(const ConfigValues& a, const ConfigValues& b, std::string_view key) {
+  const auto value_in = [key](const ConfigValues& values) {
+    const auto found = values.find(key);
+    return found == values.end() ? std::string_view() : std::string_view(found->second);
+  };
+  return value_in(a) == value_in(b);
+}
+
+// The `field` arguments below are functions that return a reference to one setting of a Config.
+
+ConfigKey::Adopt copy_setting(auto field) {
+  return [field](Config& running, const Config& loaded) {
+    field(running) = field(loaded);
+    return true;
+  };
+}
+
+// A secret can be replaced, but adding or removing one changes which parts of the peer run.
+// `recipient` is the setting that the secret belongs to. While that awaits a restart, so does the
+// secret.
+ConfigKey::Adopt replace_secret(auto field, std::string_view recipient = {}) {
+  return [field, recipient](Config& running, const Config& loaded) {
+    if (field(running).empty() != field(loaded).empty()) return false;
+    if (!recipient.empty() && !same_value(running.values, loaded.values, recipient)) return false;
+    field(running) = field(loaded);
+    return true;
+  };
+}
+
+void add_secret_keys(std::vector<ConfigKey>& keys) {
+  const auto add = [&keys](const std::string& name, const ConfigKey::Adopt& adopt) {
+    keys.push_back({name + "_file", adopt});
+    keys.push_back({name + "_env", adopt});
+  };
+  add("slack.signing_secret",
+      replace_secret([](auto& c) -> auto& { return c.replica.signing_secret; }));
+  add("slack.previous_signing_secret",
+      copy_setting([](auto& c) -> auto& { return c.replica.previous_signing_secret; }));
+  add("slack.bot_token", replace_secret(
+                             [](auto& c) -> auto& { return c.slack_api.token; }, "slack.api_url"));
+  add("slack.app_token",
+      replace_secret(
+          [](auto& c) -> auto& { return c.slack_api.app_token; }, "slack.api_url"));
+  add("slack.client_secret",
+      replace_secret(
+          [](auto& c) -> auto& { return c.replica.app.client_secret; }, "slack.client_id"));
+}
+
+// Server::reconfigure() passes these settings on to the parts that use them.
+void add_reloadable_keys(std::vector<ConfigKey>& keys) {
+  const auto add = [&keys](const std::string& name, auto field) {
+    keys.push_back({name, copy_setting(field)});
+  };
+  add(
+      "reply_hold_ms", [](auto& c) -> auto& { return c.replica.reply_hold_max; });
+  add(
+      "drain_ms", [](auto& c) -> auto& { return c.drain; });
+  add(
+      "slack.workspaces", [](auto& c) -> auto& { return c.replica.app.workspaces; });
+  add(
+      "limits.body_bytes", [](auto& c) -> auto& { return c.body_bytes_max; });
+  add(
+      "limits.connections", [](auto& c) -> auto& { return c.connections_max; });
+  add(
+      "log.level", [](auto& c) -> auto& { return c.log.level; });
+  add(
+      "log.file", [](auto& c) -> auto& { return c.log.file; });
+  add(
+      "log.rotate_bytes", [](auto& c) -> auto& { return c.log.rotate_bytes; });
+  add(
+      "log.rotate_files", [](auto& c) -> auto& { return c.log.rotate_files; });
+  add(
+      "store.disk_reserve_bytes", [](auto& c) -> auto& { return c.disk_reserve_bytes; });
+  add(
+      "personas.queue_size", [](auto& c) -> auto& { return c.replica.app.personas.queue_size; });
+  add(
+      "personas.dead_letter_size",
+      [](auto& c) -> auto& { return c.replica.app.personas.dead_letter_size; });
+  add(
+      "personas.sweep_seconds",
+      [](auto& c) -> auto& { return c.replica.app.personas.sweep_every; });
+  add(
+      "spool.max_bytes", [](auto& c) -> auto& { return c.telemetry.spool_bytes_max; });
+  add(
+      "metrics.csv", [](auto& c) -> auto& { return c.telemetry.csv; });
+  for (const MetricInfo& metric : kMetricCatalog) {
+    add(
+        "metrics." + std::string(metric.name),
+        [](auto& c) -> auto& { return c.telemetry.disabled; });
+  }
+}
+
+void add_restart_keys(std::vector<ConfigKey>& keys) {
+  const auto add = [&keys](const std::string& section, std::initializer_list<const char*> names) {
+    for (const char* name : names) keys.push_back({section + name, nullptr});
+  };
+  add("", {"name", "letter", "data_dir", "identity_file", "retention_days"});
+  add("slack.", {"listen", "api_url", "proxy", "client_id", "public_url"});
+  add("admin.", {"listen"});
+  add("peers.", {"listen", "cluster", "list", "membership_file", "cluster_secret_file", "address"});
+  add("store.", {"map_bytes"});
+  add("personas.", {"allow_private_addresses"});
+  add("spool.", {"dir"});
+  add("s3.", {"access_key_id", "secret_access_key_file", "secret_access_key_env", "region"});
+  add("s3.", {"endpoint", "path_style", "allow_http", "ca_file", "proxy"});
+  add("s3.", {"role_arn", "external_id", "role_seconds", "sts_endpoint"});
+  add("s3.", {"bucket", "prefix", "export_seconds", "export_logs"});
+}
+
+}  // namespace
+
+const std::vector<ConfigKey>& config_keys() {
+  static const std::vector<ConfigKey> kKeys = [] {
+    std::vector<ConfigKey> keys;
+    add_secret_keys(keys);
+    add_reloadable_keys(keys);
+    add_restart_keys(keys);
+    return keys;
+  }();
+  return kKeys;
+}
+
+ConfigUpdate plan_update(const Config& running, const Config& loaded) {
+  ConfigUpdate update{running};
+  for (const ConfigKey& key : config_keys()) {
+    if (same_value(running.values, loaded.values, key.name)) continue;
+    if (key.adopt && key.adopt(update.config, loaded)) {
+      update.config.values[key.name] = loaded.values.at(key.name);
+      update.adopted.push_back(key.name);
+    } else {
+      update.restart_needed.push_back(key.name);
+    }
+  }
+  update.config.warnings = loaded.warnings;
+  return update;
+}
+
+}  // namespace node

@@ -1,0 +1,49 @@
+#include "node/config/reloader.h"
+
+#include <algorithm>
+#include <boost/algorithm/string/join.hpp>
+#include <utility>
+
+#include "node/config/keys.h"
+
+namespace node {
+
+ConfigReloader::ConfigReloader(Config running, Log& log, Apply apply)
+    : running_(std::move(running)), log_(log), apply_(std::move(apply)), status_{running_.file} {}
+
+void ConfigReloader::poll() {
+  const bool retry = !status_.error.empty() && ++polls_since_load_ >= kPollsPerRetry;
+  if (settled_ && !retry && !latest_.changed()) return;
+  polls_since_load_ = 0;
+  ConfigInputs inputs;
+  const auto loaded = load_config(running_.file, inputs);
+  settled_ = std::exchange(latest_, inputs) == inputs;
+  if (!settled_) return;
+
+  const crdt::Result<void> adopted = loaded ? adopt(*loaded) : loaded.error();
+  const std::string error = adopted ? "" : adopted.error().message;
+  if (std::exchange(status_.error, error) == error) return;
+  if (adopted) return log_.announce("the configuration is valid again");
+  log_.write(Level::kError, "cannot reload the configuration, so the old settings stay: " + error);
+}
+
+crdt::Result<void> ConfigReloader::adopt(const Config& loaded) {
+  ConfigUpdate update = plan_update(running_, loaded);
+  if (!update.adopted.empty()) {
+    if (const auto applied = apply_(update.config); !applied) return applied;
+    ++status_.reloads;
+    log_.announce("reloaded the configuration: " + boost::join(update.adopted, ", "));
+  }
+  if (!update.restart_needed.empty() && update.restart_needed != status_.restart_needed) {
+    log_.write(Level::kWarning,
+               "these changed keys need a restart: " + boost::join(update.restart_needed, ", "));
+  }
+  for (const std::string& warning : update.config.warnings) {
+    if (std::ranges::count(running_.warnings, warning) == 0) log_.write(Level::kWarning, warning);
+  }
+  status_.restart_needed = std::move(update.restart_needed);
+  running_ = std::move(update.config);
+  return {};
+}
+
+}  // namespace node

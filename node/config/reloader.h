@@ -1,0 +1,50 @@
+// Applies changes of the configuration file, and of the files that it names, to a running peer.
+//
+// 1. Files are compared by their contents, so it does not matter how they were replaced.
+// 2. A change counts only after two consecutive polls have read the same contents. This hides
+//    files that are being written.
+// 3. A reload applies all changed keys that can be reloaded, or none.
+#pragma once
+
+#include <chrono>
+#include <functional>
+
+#include "node/config/config.h"
+#include "node/config/inputs.h"
+#include "node/core/event.h"
+#include "node/os/log.h"
+
+namespace node {
+
+class ConfigReloader {
+ public:
+  static constexpr std::chrono::seconds kPollEvery{1};
+  // Polls between attempts after an error whose cause may lie outside the files, such as the log's
+  // directory. A failed attempt to open the log blocks for 50 ms.
+  static constexpr int kPollsPerRetry = 10;
+
+  // Passes new settings to the peer. It must change nothing if it fails.
+  using Apply = std::function<crdt::Result<void>(const Config& config)>;
+
+  // `log` must outlive the reloader.
+  ConfigReloader(Config running, Log& log, Apply apply);
+
+  // Call it every kPollEvery.
+  void poll();
+
+  [[nodiscard]] const Config& running() const { return running_; }
+  [[nodiscard]] const ReloadStatus& status() const { return status_; }
+
+ private:
+  [[nodiscard]] crdt::Result<void> adopt(const Config& loaded);
+
+  Config running_;
+  Log& log_;
+  const Apply apply_;
+  ReloadStatus status_;
+  ConfigInputs latest_;   // What the latest load read.
+  bool settled_ = false;  // Whether status_ reflects latest_.
+  int polls_since_load_ = 0;
+};
+
+}  // namespace node
