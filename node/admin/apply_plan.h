@@ -34,8 +34,8 @@ struct ApplyPlan {
   std::vector<std::string> kept;  // The paths of what the cluster has and a section does not list.
 };
 
-// Returns the changes, or an error that starts with the JSON path of an invalid value. With `prune`,
-// it deletes what `kept` would list.
+// Returns the changes, or an error that starts with the JSON path of an invalid value. With
+// `prune`, it deletes what `kept` would list.
 [[nodiscard]] crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file,
                                                  const StoredSettings& stored, bool prune);
 

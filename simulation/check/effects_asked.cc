@@ -2,8 +2,8 @@
 
 #include "slack/fake/workspace.h"
 #include "slack/incident/grammar/grammar.h"
-#include "slack/incident/grammar/status_set.h"
 #include "slack/incident/model/tasks.h"
+#include "slack/incident/vocabulary/status_set.h"
 
 namespace simulation {
 namespace {

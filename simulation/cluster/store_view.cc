@@ -13,9 +13,9 @@
 #include "node/state/records.h"
 #include "slack/feature/field_write.h"
 #include "slack/incident/grammar/grammar.h"
-#include "slack/incident/grammar/status_set.h"
 #include "slack/incident/model/events.h"
 #include "slack/incident/model/tasks.h"
+#include "slack/incident/vocabulary/status_set.h"
 
 namespace simulation {
 namespace {

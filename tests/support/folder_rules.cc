@@ -18,9 +18,10 @@ const std::vector<std::string_view> kFolderOrder = {
     "gossip/peer",
 
     "slack/text", "slack/inbound", "slack/outbound", "slack/feature",
-    "slack/incident/grammar", "slack/incident/settings", "slack/incident/model",
-    "slack/incident/change", "slack/incident/fold", "slack/incident/view", "slack/incident/board",
-    "slack/incident/replay", "slack/incident/notify", "slack/incident/front", "slack/incident",
+    "slack/incident/vocabulary", "slack/incident/grammar", "slack/incident/settings",
+    "slack/incident/model", "slack/incident/change", "slack/incident/fold", "slack/incident/view",
+    "slack/incident/board", "slack/incident/replay", "slack/incident/notify",
+    "slack/incident/front", "slack/incident",
     "slack/persona/input", "slack/persona/model", "slack/persona/work", "slack/persona/front",
     kAnyFeature, "slack", "slack/fake/core", "slack/fake/channels", "slack/fake",
 

@@ -10,9 +10,9 @@
 #include <string>
 #include <string_view>
 
+#include "slack/incident/fold/phase_clock.h"
+#include "slack/incident/fold/task_index.h"
 #include "slack/incident/model/incident.h"
-#include "slack/incident/model/phase_clock.h"
-#include "slack/incident/model/task_index.h"
 
 namespace slack::incident {
 

@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "crdt/document/edit.h"
-#include "slack/incident/model/task_index.h"
+#include "slack/incident/fold/task_index.h"
 #include "slack/outbound/mrkdwn.h"
 
 namespace slack::incident {

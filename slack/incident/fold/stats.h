@@ -19,8 +19,8 @@ struct Stats {
   crdt::GroupBy<Load, kGroupsMax> people;
   std::uint64_t earlier_follow_ups = 0;  // Of incidents that were declared before the period.
 
-  // Adds the result of StatsFold::finish(), if the incident was declared at the Unix time `since` or
-  // later. Returns false if the bytes are invalid.
+  // Adds a result of StatsFold::finish(). The period begins at the Unix time `since`. Returns false
+  // if the bytes are invalid.
   [[nodiscard]] bool add(crdt::BytesView summary, std::int64_t since);
   [[nodiscard]] Outcomes total() const;
 };

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "slack/incident/grammar/severity.h"
 #include "slack/incident/grammar/verbs.h"
 #include "slack/text/ascii.h"
 
@@ -59,15 +58,6 @@ struct VerbNamer {
 };
 
 }  // namespace
-
-std::span<const Severity> standard_severities() {
-  static const std::vector<Severity> kLevels{
-      {"1", "SEV1", "Critical: an outage or data loss that affects most users"},
-      {"2", "SEV2", "Major: an important function is broken for many users"},
-      {"3", "SEV3", "Minor: limited impact, or a workaround exists"},
-      {"4", "SEV4", "Low: no impact on users yet"}};
-  return kLevels;
-}
 
 std::string to_text(const TaskRef& task) {
   std::string out = std::to_string(task.number);

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "slack/incident/grammar/command.h"
-#include "slack/incident/grammar/severity.h"
-#include "slack/incident/grammar/status_set.h"
+#include "slack/incident/vocabulary/severity.h"
+#include "slack/incident/vocabulary/status_set.h"
 
 namespace slack::incident {
 

@@ -8,7 +8,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/document/document.h"
-#include "slack/incident/grammar/status_set.h"
+#include "slack/incident/vocabulary/status_set.h"
 
 namespace slack::incident {
 

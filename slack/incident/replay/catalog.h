@@ -9,7 +9,7 @@
 
 #include "slack/feature/context.h"
 #include "slack/incident/fold/definition.h"
-#include "slack/incident/grammar/status_set.h"
+#include "slack/incident/vocabulary/status_set.h"
 
 namespace slack::incident {
 

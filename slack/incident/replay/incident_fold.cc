@@ -13,8 +13,8 @@ constexpr Work kWorkPerFold = 16;
 constexpr Work kWorkPerLegacyRequest = 3;  // Its text has to be parsed.
 constexpr int kMergeDepthMax = 8;          // Ends a cycle, which two sides of a partition can make.
 
-// Returns the incident whose fold includes this document's events: the end of its chain of merges if
-// that lists the document as a source, or else the document itself.
+// Returns the incident whose fold includes this document's events: the end of its chain of merges
+// if that lists the document as a source, or else the document itself.
 crdt::Result<ChannelId> find_counted_in(FeatureContext& context, const ChannelId& id,
                                         const crdt::Document& document) {
   const auto merged_into = [](const crdt::Document& one) {

@@ -6,9 +6,9 @@
 #include <optional>
 #include <string>
 
+#include "slack/incident/fold/phase_clock.h"
 #include "slack/incident/model/history.h"
 #include "slack/incident/model/incident.h"
-#include "slack/incident/model/phase_clock.h"
 #include "slack/incident/model/tasks.h"
 
 namespace slack::incident {

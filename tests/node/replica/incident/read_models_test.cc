@@ -1,6 +1,6 @@
+#include "crdt/repository/keyspace.h"
 #include "node/state/export.h"
 #include "tests/node/replica/incident/team.h"
-#include "crdt/repository/keyspace.h"
 
 namespace tests::incident {
 namespace {
@@ -173,7 +173,8 @@ TEST_F(ReadModels, CountAnImportOnceHoweverOftenItIsRepeated) {
   const std::string key = "channel/T1/C9";
   lines.push_back(json::parse(node::to_line(key, repository.copy_of(key).value())));
   ASSERT_TRUE(repository.scan_records("t", [&](crdt::BytesView name, crdt::BytesView value) {
-    lines.push_back(json::parse(node::to_line(crdt::Record{crdt::Bytes(name), crdt::Bytes(value)})));
+    lines.push_back(
+        json::parse(node::to_line(crdt::Record{crdt::Bytes(name), crdt::Bytes(value)})));
     return true;
   }));
   other.cluster.store(0).abort();

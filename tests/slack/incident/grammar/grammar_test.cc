@@ -8,88 +8,16 @@
 #include <string>
 #include <vector>
 
-#include "tests/slack/incident/grammar/parse_laws.h"
+#include "tests/slack/incident/grammar/expectations.h"
 #include "tests/support/places.h"
 
 namespace slack::incident::grammar_cases {
 namespace {
 
-using Inputs = std::vector<std::string>;
-using Parsed = std::vector<Command>;
-
-Parsed parsed(std::string_view text) { return parse(text, tests::three_tasks()); }
-
-std::string input_or_ask(const Command& command) {
-  return std::holds_alternative<Ask>(command) ? "ask" : to_text(command);
-}
-
-void expect_command(const Inputs& inputs, const Command& command) {
-  for (const std::string& text : inputs) {
-    const Parsed commands = parsed(text);
-    EXPECT_TRUE(commands == Parsed{command})
-        << text << " was read as " << input_or_ask(commands.front());
-  }
-}
-
-// Each input becomes a task with exactly that text.
-void expect_tasks(const Inputs& inputs) {
-  for (const std::string& text : inputs) expect_command({text}, Add{text});
-}
-
-// The commands that `text` offers. Fails the test if it does not ask.
-Inputs offered(std::string_view text, const Vocabulary& vocabulary = tests::three_tasks()) {
-  const Command command = parse(text, vocabulary).front();
-  const Ask* ask = std::get_if<Ask>(&command);
-  EXPECT_NE(ask, nullptr) << text << " was read as " << to_text(command);
-  Inputs commands;
-  for (const Choice& choice : ask == nullptr ? Ask{}.choices : ask->choices)
-    commands.push_back(choice.command);
-  return commands;
-}
-
-// Pairs of an input and the first command that it offers.
-void expect_offers(const std::vector<std::pair<std::string, std::string>>& cases) {
-  for (const auto& [text, command] : cases) {
-    const Inputs commands = offered(text);
-    EXPECT_EQ(commands.empty() ? "" : commands.front(), command) << text;
-  }
-}
-
 std::string repeated(std::string_view text, std::size_t count) {
   std::string out;
   while (count-- > 0) out += text;
   return out;
-}
-
-TEST(Grammar, ReadsTimesAsPeopleTypeThem) {
-  using namespace std::chrono_literals;
-  const auto march_first = std::chrono::sys_days(2026y / 3 / 1);
-  expect_command({"at 14:05", "AT 14.05", "at 2:05pm", "at 2:05 PM", "at: 14:05", "at 14:05?",
-                  "board at 14:05", "show the board at 14:05", "at 14:05:59"},
-                 ShowPast{.clock = 14h + 5min + 59s});
-  expect_command({"at 12am", "at 0:00"}, ShowPast{.clock = 59s});
-  expect_command({"at 12pm", "at noon"}, ShowPast{.clock = 12h + 59s});
-  expect_command({"at yesterday 9pm", "at 21:00 yesterday"},
-                 ShowPast{.clock = 21h + 59s, .days_back = 1});
-  expect_command({"at 2026-03-01 14:05:09 UTC", "at 2026-03-01T14:05:09Z"},
-                 ShowPast{.clock = 14h + 5min + 9s, .date = march_first, .utc = true});
-  expect_command({"at 90m ago", "at 1h 30m ago", "at 90 minutes ago"}, ShowPast{90min});
-  expect_offers({{"at 14", "at 14:00:59"},
-                 {"at", "timeline"},
-                 {"at 25:00", "add at 25:00"},
-                 {"at 2026-02-30 10:00", "add at 2026-02-30 10:00"}});
-  expect_tasks({"at 14:05 restart the database", "at risk: the backups", "at least 3 are down"});
-}
-
-TEST(Grammar, ReadsThePeriodOfStatistics) {
-  using std::chrono::days;
-  expect_command({"stats", "stats 30d", "Stats 30", "stats for the last 30 days", "stats month"},
-                 ShowStats{days(30)});
-  expect_command({"stats 1w", "stats last week", "statistics 7 days"}, ShowStats{days(7)});
-  expect_command({"stats 24h"}, ShowStats{days(1)});
-  expect_command({"stats all", "stats all time"}, ShowStats{days(0)});
-  expect_offers(
-      {{"stats 6m", "stats 30d"}, {"stats 0d", "stats 30d"}, {"stats 999y", "stats 30d"}});
 }
 
 // The samples and their expected results are model-labelled.

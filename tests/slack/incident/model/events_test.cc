@@ -72,7 +72,7 @@ TEST(IncidentEvents, AreDerivedFromTheEntriesOfTheFirstRelease) {
   a.type("add one");
   a.type("done 1", "U2", 1'000'001);
   std::erase_if(a.timeline, is_activity);
-  EXPECT_THAT(event_lines(a.timeline), ElementsAre("task.added U1 >", "task.finished U2 >"));
+  EXPECT_THAT(event_lines(a.timeline), ElementsAre("task.added U1 >one", "task.finished U2 >done"));
   EXPECT_THAT(a.type("timeline").reply, testing::HasSubstr("<@U2> ran “done 1”"));
 }
 

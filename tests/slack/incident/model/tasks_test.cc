@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "crdt/document/edit.h"
-#include "slack/incident/grammar/status_set.h"
 #include "slack/incident/model/timeline.h"
+#include "slack/incident/vocabulary/status_set.h"
 
 namespace slack::incident {
 namespace {

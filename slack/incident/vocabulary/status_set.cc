@@ -1,4 +1,4 @@
-#include "slack/incident/grammar/status_set.h"
+#include "slack/incident/vocabulary/status_set.h"
 
 #include <algorithm>
 #include <set>
