@@ -116,6 +116,7 @@ TEST_F(ReadModels, ResumeABackFillAfterACrashAndMarkItPartial) {
   for (int i = 0; i < 100; ++i) team.cluster.type(0, tasks, "U1", "CB" + std::to_string(i));
   ASSERT_EQ(rows("stats"), "");
   ASSERT_EQ(team.post("/apply", R"({"models": {"added": )" + added + "}}").status, 200);
+  team.cluster.pass(3ms);
   const json before = listed("added");
   ASSERT_EQ(before["state"], "back_filling");
   EXPECT_EQ(before["partial"], true);
@@ -165,11 +166,11 @@ TEST_F(ReadModels, DropPurgedAndExpiredEventsFromTheirTotals) {
 }
 
 TEST_F(ReadModels, CountAnImportOnceHoweverOftenItIsRepeated) {
-  Team other;
-  other.ir("add imported", "U1", 0, "C9");
+  ReplicaCluster other(1, 99);
+  other.type(0, "add imported", "U1", "C9");
   json lines = json::array();
   crdt::Repository repository;
-  repository.use(other.cluster.store(0).begin());
+  repository.use(other.store(0).begin());
   const std::string key = "channel/T1/C9";
   lines.push_back(json::parse(node::to_line(key, repository.copy_of(key).value())));
   ASSERT_TRUE(repository.scan_records("t", [&](crdt::BytesView name, crdt::BytesView value) {
@@ -177,7 +178,7 @@ TEST_F(ReadModels, CountAnImportOnceHoweverOftenItIsRepeated) {
         json::parse(node::to_line(crdt::Record{crdt::Bytes(name), crdt::Bytes(value)})));
     return true;
   }));
-  other.cluster.store(0).abort();
+  other.store(0).abort();
   declare("added", added);
   for (int round = 0; round < 2; ++round) {
     ASSERT_EQ(team.post("/import", json{{"lines", lines}}.dump()).status, 200);
