@@ -103,7 +103,7 @@ Outcome show_past(Session& session, const ShowPast& show) {
   if (const crdt::WallTime start = history_start(session, *history); time < start) {
     return reply_with("I can show this board only as far back as " + local_time(start) + '.');
   }
-  write_past_board(out, session.document(), *history, time, session.situation());
+  write_past_board(out, session.document(), *history, std::min(time, now), session.situation());
   return {.reply = out.finish(), .verb = "at"};
 }
 
