@@ -5,17 +5,10 @@ set -eu
 
 muster=$1
 folder=$2
-packages="@slack/web-api@8.2.0 typescript@5.6.3"
-
-mkdir -p "$folder"
-if ! grep -qsxF "$packages" "$folder/installed"; then
-  echo '{"private": true}' >"$folder/package.json"
-  if ! echo "$packages" |
-    xargs npm install --prefix "$folder" --no-audit --no-fund --ignore-scripts --loglevel=error; then
-    echo "skipped: npm cannot install Slack's manifest types"
-    exit 77
-  fi
-  echo "$packages" >"$folder/installed"
+if ! "$(dirname "$0")/../../support/npm_install.sh" "$folder" \
+  @slack/web-api@8.2.0 typescript@5.6.3; then
+  echo "skipped: npm cannot install Slack's manifest types"
+  exit 77
 fi
 
 plain=$("$muster" manifest --url https://muster.example.com)

@@ -5,17 +5,10 @@ set -eu
 
 tests=$1
 folder=$2
-packages="@slack/types@3.2.0 typescript@5.6.3"
-
-mkdir -p "$folder"
-if ! grep -qsxF "$packages" "$folder/installed"; then
-  echo '{"private": true}' >"$folder/package.json"
-  if ! echo "$packages" |
-    xargs npm install --prefix "$folder" --no-audit --no-fund --ignore-scripts --loglevel=error; then
-    echo "skipped: npm cannot install Slack's types"
-    exit 77
-  fi
-  echo "$packages" >"$folder/installed"
+if ! "$(dirname "$0")/../../../support/npm_install.sh" "$folder" \
+  @slack/types@3.2.0 typescript@5.6.3; then
+  echo "skipped: npm cannot install Slack's types"
+  exit 77
 fi
 
 # The compiler fails unless it finds the error in the section without text.
@@ -29,7 +22,7 @@ declare function home(view: Known<HomeView>): void;
 // @ts-expect-error
 message({ blocks: [{ type: 'section', text: { type: 'mrkdwn' } }] });
 END
-MUSTER_PAYLOADS=$folder/payloads.ts "$tests" --gtest_brief=1 --gtest_filter='Incident*'
+MUSTER_PAYLOADS=$folder/payloads.ts "$tests" --gtest_brief=1 --gtest_filter='Incident*:LookBack*'
 cat >"$folder/tsconfig.json" <<END
 {"files": ["payloads.ts"],
  "compilerOptions": {"strict": true, "noEmit": true, "types": [], "lib": ["es2020"]}}
