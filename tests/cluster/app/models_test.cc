@@ -68,17 +68,17 @@ TEST_F(ModelCommands, ApplyShowAndReplayOnEveryPeerIncludingAnEmptyOne) {
 TEST_F(ModelCommands, ApplyChangesOnlyWhatAValidFileNames) {
   apply("{\"models\": {" + added + "}}");
   const std::string other = R"("other": {"events": "*", "aggregate": "count"})";
-  EXPECT_THAT(apply("{\"models\": {" + other + R"(}, "settings": {"reminders": {"x": 1}}})", {}, 1),
+  EXPECT_THAT(apply("{\"models\": {" + other + R"(}, "settings": {"reminders": {"x": 1}}})", {}, 2),
               HasSubstr("$.settings.reminders.x: unknown key"));
-  EXPECT_THAT(apply(R"({"models": {"m": {"events": ["*", "x"], "aggregate": "count"}}})", {}, 1),
+  EXPECT_THAT(apply(R"({"models": {"m": {"events": ["*", "x"], "aggregate": "count"}}})", {}, 2),
               AllOf(HasSubstr("$.models.m.events[1]: unknown"), HasSubstr("nothing was applied")));
   EXPECT_THAT(apply("{\"models\": {" + other + ", " + other + "}}", {}, 2),
               HasSubstr("$.models.other: the key appears twice"));
   EXPECT_THAT(apply("{\"models\": {\n" + other + ",\n}}", {}, 2), HasSubstr("line 3, column 1"));
-  EXPECT_THAT(apply(R"({"version": 2})", {}, 1), HasSubstr("$.version"));
+  EXPECT_THAT(apply(R"({"version": 2})", {}, 2), HasSubstr("$.version"));
   std::string many = added;
   for (int i = 0; i < 32; ++i) many += ",\"m" + std::to_string(i) + other.substr(6);
-  EXPECT_THAT(apply("{\"models\": {" + many + "}}", {}, 1), HasSubstr("the limit is 32"));
+  EXPECT_THAT(apply("{\"models\": {" + many + "}}", {}, 2), HasSubstr("the limit is 32"));
   EXPECT_THAT(muster(2, {"models", "list", "--csv"}), Not(HasSubstr("other")));
 
   EXPECT_THAT(apply("{\"models\": {" + other + "}}"), HasSubstr("models.added is not in the file"));
