@@ -6,9 +6,11 @@
 
 #include "node/admin/apply.h"
 #include "node/admin/config.h"
+#include "node/admin/config_watch.h"
 #include "node/admin/forget.h"
 #include "node/admin/grants.h"
 #include "node/admin/import.h"
+#include "node/admin/incident_events.h"
 #include "node/admin/peers.h"
 #include "node/state/metrics.h"
 #include "slack/text/exact_json.h"
@@ -77,6 +79,9 @@ constexpr std::array kRoutes{
                serve_config_put},
     AdminRoute{"DELETE", "/config/", AdminRole::kOperator,
                "deletes a key; ?if_version=V&wait=local|N|all&timeout=2s", serve_config_delete},
+    AdminRoute{"GET", "/events", AdminRole::kOperator,
+               "incident events as server-sent events; ?type=T&incident=T1/C1&since=S&follow=false",
+               serve_events},
     AdminRoute{"POST", "/forget", AdminRole::kOperator,
                "forgets on every peer, for ever: {before: seconds} or {channel: \"T1/C1\"}; "
                "?wait=local|N|all&timeout=2s",
@@ -95,6 +100,8 @@ constexpr std::array kRoutes{
     AdminRoute{"POST", "/peers/withdraw", AdminRole::kOperator,
                "takes {withdrawal}, signed: its token lets nobody in", serve_peers_withdraw},
     AdminRoute{"GET", "/status", AdminRole::kReader, "this peer and its links", serve_status},
+    AdminRoute{"GET", "/watch", AdminRole::kReader,
+               "keys and their changes as server-sent events; ?prefix=P", serve_watch},
 };
 
 bool leads_to(const AdminRoute& route, std::string_view path) {

@@ -27,6 +27,7 @@
 
 namespace node {
 
+class AdminStreams;
 struct AdminRequest;
 struct AdminRoute;
 
@@ -51,6 +52,7 @@ struct AdminContext {
   // The routes of Slack features, and the function that passes the request to its feature.
   const std::vector<AdminRoute>& feature_routes;
   std::function<void()> serve_feature;
+  AdminStreams& streams;
 };
 
 struct AdminRequest {

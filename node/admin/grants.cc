@@ -223,23 +223,37 @@ void change(AdminContext& context, const AdminRequest& request, const crdt::Docu
   context.answer_when_held(request, *seq, *concern, std::move(said));
 }
 
+// Returns the token of `name` that `matches` accepts, unless it is revoked or void.
+template <class Matches>
+std::optional<AdminToken> find_valid_grant(crdt::Repository& repository, const std::string& name,
+                                           Matches matches) {
+  const auto grants = repository.document(std::string(kGrantsKey));
+  if (!grants || !is_name(name) || !kWho.contains(**grants, name)) return std::nullopt;
+  const crdt::MvRegister tokens = token_of(name);
+  for (const crdt::Leaf* leaf : tokens.values(**grants)) {
+    auto token = token_in(name, leaf->value);
+    if (!token || !matches(*token)) continue;
+    const std::vector<Given> ways = ways_to(**grants, *leaf);
+    const bool opens = !revocations_of(repository, name).any() && stands(repository, ways);
+    return opens ? std::move(token) : std::nullopt;
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::optional<AdminToken> find_granted(crdt::Repository& repository,
                                        std::string_view authorization) {
   const std::string_view shown = bearer_token(authorization);
   const std::string name(shown.substr(0, std::min(shown.rfind('.'), shown.size())));
-  const auto grants = repository.document(std::string(kGrantsKey));
-  if (!grants || !is_name(name) || !kWho.contains(**grants, name)) return std::nullopt;
-  const crdt::MvRegister tokens = token_of(name);
-  for (const crdt::Leaf* leaf : tokens.values(**grants)) {
-    auto token = token_in(name, leaf->value);
-    if (!token || find_token(authorization, {*token}) == nullptr) continue;
-    const std::vector<Given> ways = ways_to(**grants, *leaf);
-    const bool opens = !revocations_of(repository, name).any() && stands(repository, ways);
-    return opens ? std::move(token) : std::nullopt;
-  }
-  return std::nullopt;
+  return find_valid_grant(repository, name, [&](const AdminToken& token) {
+    return find_token(authorization, {token}) != nullptr;
+  });
+}
+
+bool is_granted(crdt::Repository& repository, const AdminToken& token) {
+  const auto matches = [&](const AdminToken& granted) { return granted == token; };
+  return find_valid_grant(repository, token.name, matches).has_value();
 }
 
 void serve_admins(AdminContext& context, const AdminRequest& request) {

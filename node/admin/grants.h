@@ -37,6 +37,9 @@ inline constexpr std::size_t kGrantsMax = 1'000;
 [[nodiscard]] std::optional<AdminToken> find_granted(crdt::Repository& repository,
                                                      std::string_view authorization);
 
+// Whether a token that find_granted() returned is still valid, with the same role.
+[[nodiscard]] bool is_granted(crdt::Repository& repository, const AdminToken& token);
+
 void serve_admins(AdminContext& context, const AdminRequest& request);
 void serve_grant(AdminContext& context, const AdminRequest& request);
 void serve_revoke(AdminContext& context, const AdminRequest& request);

@@ -36,7 +36,8 @@ struct HttpReply {
 struct StreamPart {
   ExchangeId exchange;
   crdt::Bytes bytes;
-  bool last = false;  // Closes the exchange after these bytes.
+  bool last = false;            // Closes the exchange after these bytes.
+  bool report_drained = false;  // Requests a StreamDrained event.
 
   bool operator==(const StreamPart&) const = default;
 };

@@ -60,6 +60,7 @@ struct HttpRequest {
   crdt::Bytes body;                     // raw, at most the server's body limit
   std::string cookie{};                 // All Cookie headers, joined by "; ".
   bool retry = false;                   // X-Slack-Retry-Num is 1 or more.
+  std::string last_event_id{};          // The Last-Event-ID header, or empty.
 
   bool operator==(const HttpRequest&) const = default;
 };
@@ -69,6 +70,13 @@ struct HttpGone {
   ExchangeId exchange;
 
   bool operator==(const HttpGone&) const = default;
+};
+
+// The socket has accepted a stream's bytes up to a part that set StreamPart::report_drained.
+struct StreamDrained {
+  ExchangeId exchange;
+
+  bool operator==(const StreamDrained&) const = default;
 };
 
 // A TCP connection to or from a peer stands. `address` is the dialled one, empty when accepted;
@@ -169,7 +177,8 @@ struct BatchEnd {
   bool operator==(const BatchEnd&) const = default;
 };
 
-using Event = std::variant<HttpRequest, HttpGone, LinkOpened, LinkBytes, LinkClosed, DialFailed,
-                           ApiAnswer, Wake, SystemFacts, Draining, BatchEnd, PictureAnswer>;
+using Event =
+    std::variant<HttpRequest, HttpGone, LinkOpened, LinkBytes, LinkClosed, DialFailed, ApiAnswer,
+                 Wake, SystemFacts, Draining, BatchEnd, PictureAnswer, StreamDrained>;
 
 }  // namespace node

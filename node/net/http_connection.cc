@@ -39,7 +39,7 @@ void HttpConnection::open(TcpSocket socket) {
   parser_.reset();
   in_begin_ = in_end_ = lingered_ = out_sent_ = 0;
   out_.clear();
-  writing_ = watching_ = more_waits_ = false;
+  writing_ = report_drained_ = watching_ = more_waits_ = false;
   keep_alive_ = true;
   stage_ = Stage::kIdle;
   deadline_ = host_.deadline(HttpHost::Patience::kHead);
@@ -177,6 +177,8 @@ void HttpConnection::reply(HttpReply&& reply) {
 
 void HttpConnection::part(const StreamPart& part) {
   if (stage_ != Stage::kStream) return;
+  if (out_.size() - out_sent_ > kStreamBacklogBytesMax && !part.last) return close();
+  report_drained_ = !part.last && (report_drained_ || part.report_drained);
   if (chunked_) {
     append_chunk(out_, part.bytes);
     if (part.last) append_last_chunk(out_);
@@ -188,16 +190,11 @@ void HttpConnection::part(const StreamPart& part) {
     end_exchange();
     stage_ = Stage::kExchange;  // Answered; flushed() goes on from here.
   }
-  if (out_.size() - out_sent_ > kStreamBacklogBytesMax && !part.last) return close();
   flush();
 }
 
 void HttpConnection::give_up() {
-  if (stage_ == Stage::kStream) {
-    // The end of a stream that nobody announced: clients of streams come back by themselves.
-    end_exchange();
-    return close();
-  }
+  if (stage_ == Stage::kStream) return end_stream();
   HttpReply sorry;
   sorry.exchange = exchange_;
   sorry.status = 503;
@@ -229,21 +226,19 @@ void HttpConnection::flush() {
   flushed();
 }
 
+// Waits instead of writing asynchronously, because a stream's next part can reallocate out_.
 void HttpConnection::write_later() {
   writing_ = true;
   deadline_ = host_.deadline(HttpHost::Patience::kWrite);
   ++handlers_;
-  socket_.async_write_some(
-      asio::buffer(out_.data() + out_sent_, out_.size() - out_sent_),
-      [this](error_code error, std::size_t count) { on_written(error, count); });
+  socket_.async_wait(TcpSocket::wait_write, [this](error_code error) { on_writable(error); });
 }
 
-void HttpConnection::on_written(error_code error, std::size_t count) {
+void HttpConnection::on_writable(error_code error) {
   --handlers_;
   if (stage_ == Stage::kClosed) return retire_if_quiet();
   if (error) return close();
   writing_ = false;
-  out_sent_ += count;
   flush();
 }
 
@@ -252,6 +247,9 @@ void HttpConnection::flushed() {
   out_sent_ = 0;
   if (out_.capacity() > kOutBytesKept) out_.shrink_to_fit();
   if (stage_ == Stage::kStream) deadline_ = 0;
+  if (std::exchange(report_drained_, false)) {
+    static_cast<void>(host_.intake().submit(StreamDrained{exchange_}));
+  }
   if (stage_ != Stage::kExchange || exchange_ != ExchangeId{}) return;
   if (!keep_alive_) return begin_linger();
   next_request();
@@ -321,7 +319,14 @@ void HttpConnection::stop() {
   keep_alive_ = false;
   if (stage_ != Stage::kStream) return;
   static_cast<void>(host_.intake().submit(HttpGone{exchange_}));
+  end_stream();
+}
+
+// Ends the response properly, unless that would mean waiting for a client that does not read.
+void HttpConnection::end_stream() {
+  keep_alive_ = false;
   part(StreamPart{exchange_, {}, true});
+  if (writing_) close();
 }
 
 void HttpConnection::close() {

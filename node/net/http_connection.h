@@ -84,12 +84,13 @@ class HttpConnection {
   void mark_progress();
   void begin_exchange();
   void end_exchange();
+  void end_stream();
   void next_request();
   void begin_linger();
   [[nodiscard]] HttpHead head_of(int status, std::string_view content_type) const;
   void flush();
   void write_later();
-  void on_written(boost::system::error_code error, std::size_t count);
+  void on_writable(boost::system::error_code error);
   void flushed();
   void watch();
   void on_watched(ExchangeId exchange, boost::system::error_code error);
@@ -111,6 +112,7 @@ class HttpConnection {
   std::string out_;
   std::size_t out_sent_ = 0;
   bool writing_ = false;
+  bool report_drained_ = false;  // See StreamPart.
 
   ExchangeId exchange_;  // Zero outside of kExchange and kStream.
   Uuid uuid_;

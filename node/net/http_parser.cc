@@ -54,6 +54,8 @@ class Sink final : public http::basic_parser<true> {
       request.cookie.append(value.data(), value.size());
     } else if (field == http::field::expect) {
       expects_continue = iequals(value, "100-continue");
+    } else if (field == http::field::unknown && iequals(name, "Last-Event-ID")) {
+      request.last_event_id = value;
     } else if (field == http::field::unknown && name.size() > 8 && (name[0] | 0x20) == 'x') {
       if (iequals(name, "X-Slack-Signature")) {
         keep(request.signatures, value);

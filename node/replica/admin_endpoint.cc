@@ -11,7 +11,7 @@
 namespace node {
 namespace {
 
-// The admin listener's connection limit. Further replies are sent without waiting.
+// The admin listener's connections that are not streams. Further replies are sent without waiting.
 constexpr std::size_t kPendingMax = 256;
 
 }  // namespace
@@ -50,13 +50,15 @@ void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
                        [this](const crdt::Change& change) { return apply(change); },
                        answer_when_held,
                        routes_.admin_routes(),
-                       [&] { routes_.serve(http); }};
+                       [&] { routes_.serve(http); },
+                       streams_};
   if (serve_admin(context, http)) return;
   ++core_.counters.admin_refused;
   core_.note(Level::kWarning, http.uuid, "refused a request at the admin address: no known token");
 }
 
 void AdminEndpoint::release(crdt::Instant now) {
+  if (!streams_.empty()) streams_.tick(now, core_.why_unfit());
   std::erase_if(pending_, [&](Pending& pending) {
     const std::vector<gossip::Holder> others = core_.peer->holders(pending.seq);
     if (holders(others) < pending.concern.peers && pending.until > now) {
@@ -72,10 +74,11 @@ void AdminEndpoint::release(crdt::Instant now) {
 
 void AdminEndpoint::cancel(ExchangeId exchange) {
   std::erase_if(pending_, [&](const Pending& pending) { return pending.exchange == exchange; });
+  streams_.cancel(exchange);
 }
 
 std::optional<crdt::Instant> AdminEndpoint::wake_at() const {
-  std::optional<crdt::Instant> at;
+  std::optional<crdt::Instant> at = streams_.wake_at(core_.now.steady);
   for (const Pending& pending : pending_) keep_earliest(at, pending.until);
   return at;
 }

@@ -1,4 +1,5 @@
-// Serves the admin API (node/admin/api.h) and holds replies until their write concern is met.
+// Serves the admin API (node/admin/api.h), holds replies until their write concern is met, and
+// feeds its streams.
 #pragma once
 
 #include <functional>
@@ -6,6 +7,7 @@
 #include <optional>
 #include <vector>
 
+#include "node/admin/streams.h"
 #include "node/replica/core.h"
 #include "node/replica/feature_routes.h"
 #include "node/state/wait.h"
@@ -18,9 +20,11 @@ class AdminEndpoint {
 
   void serve(const crdt::Now& now, const HttpRequest& http, std::function<Status()> status);
   void cancel(ExchangeId exchange);
-  // Sends the replies whose write concern is met or has timed out.
+  // Sends the replies whose write concern is met or has timed out, and what is new for streams.
+  // Call at the end of every batch, after all writes.
   void release(crdt::Instant now);
 
+  [[nodiscard]] AdminStreams& streams() { return streams_; }
   [[nodiscard]] bool idle() const { return pending_.empty(); }
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 
@@ -38,6 +42,7 @@ class AdminEndpoint {
   ReplicaCore& core_;
   FeatureRoutes& routes_;
   std::vector<Pending> pending_;
+  AdminStreams streams_{core_.repository, core_.config, core_.effects};
 };
 
 }  // namespace node

@@ -73,6 +73,8 @@ class Replica::Impl {
     admin_.cancel(gone.exchange);
   }
 
+  void on(const Now&, const StreamDrained& drained) { admin_.streams().drained(drained.exchange); }
+
   void on(const Now& now, const LinkOpened& opened) {
     if (!core_.peer) return core_.effects.closes.push_back({opened.link});
     core_.peer->link_opened(now.steady, opened.link, opened.address, opened.from);
@@ -103,7 +105,10 @@ class Replica::Impl {
 
   void on(const Now&, const Draining&) { core_.config.draining = true; }
 
-  void on(const Now&, const SystemFacts& facts) { reporter_.set_system(facts); }
+  void on(const Now&, const SystemFacts& facts) {
+    reporter_.set_system(facts);
+    admin_.streams().set_system(facts);
+  }
 
   // Everything that can write runs before gossip ends the batch and sends the pushes.
   void on(const Now& now, const BatchEnd&) {

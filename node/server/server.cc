@@ -9,6 +9,7 @@
 
 #include "crdt/repository/repository.h"
 #include "gossip/roster/entry.h"
+#include "node/admin/streams.h"
 #include "node/config/local_access.h"
 #include "node/core/version.h"
 #include "node/os/clock.h"
@@ -225,7 +226,7 @@ crdt::Result<void> Server::listen(const Config& config) {
   };
   options.trust = {may_import, std::max(config.body_bytes_max, kAdminBodyBytesMax)};
   options.trust.upload_paths = {"/onboard", "/personas/picture"};
-  options.connections_max = kAdminConnectionsMax;
+  options.connections_max = kAdminConnectionsMax + AdminStreams::kStreamsMax;
   auto admin = HttpServer::listen(io_, options, *this);
   if (!admin) return admin.error();
   admin_ = std::move(*admin);
@@ -288,7 +289,7 @@ void Server::run() {
   io_.run();
 }
 
-SystemFacts Server::measure(const HttpRequest& request) const {
+SystemFacts Server::measure(const HttpRequest& request) {
   const DiskSpace disk = disk_space_of(reloader_.running().data_dir);
   SystemFacts facts;
   facts.store_bytes = store_->size().used_bytes;
@@ -297,7 +298,7 @@ SystemFacts Server::measure(const HttpRequest& request) const {
   facts.disk_reserve_bytes = reloader_.running().disk_reserve_bytes;
   facts.journal_pages = store_->journal_pages();
   facts.commits = store_->commits();
-  facts.descriptors = open_descriptors();
+  facts.descriptors = descriptors_.read(read_clock().steady, admin_->connections());
   facts.descriptors_max = descriptors_allowed();
   facts.memory_bytes = resident_anonymous_bytes();
   facts.link_bytes_sent = peers_->bytes_sent();

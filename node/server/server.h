@@ -30,6 +30,7 @@
 #include "node/net/tcp.h"
 #include "node/os/log.h"
 #include "node/os/service_manager.h"
+#include "node/server/descriptor_count.h"
 #include "node/server/outbound.h"
 #include "node/socket/client.h"
 
@@ -83,7 +84,7 @@ class Server final : private Performer, private Intake {
   [[nodiscard]] ReplicaConfig replica_config(const Config& config) const;
   [[nodiscard]] crdt::Result<void> reconfigure(const Config& config);
   void poll_config();
-  [[nodiscard]] SystemFacts measure(const HttpRequest& request) const;
+  [[nodiscard]] SystemFacts measure(const HttpRequest& request);
   // REQUIRES the store is open and all listen.
   [[nodiscard]] std::vector<AdminToken> open_access(const std::string& data_dir);
   void check_journal(crdt::Instant now);
@@ -126,6 +127,7 @@ class Server final : private Performer, private Intake {
   enum class Stage { kServing, kDraining, kStopping };
   Stage stage_ = Stage::kServing;
   ServiceManager service_manager_;
+  DescriptorCount descriptors_;
   int still_open_ = 0;  // HTTP servers and clients with connections, while stopping.
 };
 

@@ -432,7 +432,7 @@ TEST_F(HttpServerTest, GivesUpExchangesThatNoReplicaWillAnswer) {
   const ExchangeId kept = request().exchange;
   loop.on_loop([&] { http_server->drop_exchanges(kept); });
   EXPECT_THAT(early.read_answer(), StartsWith("HTTP/1.1 503 "));
-  EXPECT_EQ(stream.read_to_end(), "");  // Cut, not ended: there is no last chunk.
+  EXPECT_EQ(stream.read_to_end(), "0\r\n\r\n");
   answer(kept, "answered");
   EXPECT_THAT(late.read_answer(), EndsWith("answered"));
   EXPECT_EQ(loop.waiting(), 0U);  // No HttpGone.

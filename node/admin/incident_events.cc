@@ -1,0 +1,132 @@
+#include "node/admin/incident_events.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "crdt/base/number_in.h"
+#include "node/admin/streams.h"
+#include "node/state/records.h"
+#include "slack/feature/timeline_key.h"
+#include "slack/incident/model/history.h"
+#include "slack/incident/view/event_json.h"
+
+namespace node {
+namespace {
+
+namespace incident = slack::incident;
+
+struct EventFilter {
+  std::set<incident::EventType> types;  // Empty selects all.
+  std::int64_t since = 0;               // Unix seconds.
+};
+
+// Parses a list such as "task.added,incident.*".
+crdt::Result<std::set<incident::EventType>> parse_event_types(std::string_view list) {
+  std::set<incident::EventType> types;
+  for (std::size_t at = 0; at <= list.size();) {
+    const std::string_view word = list.substr(at, list.find(',', at) - at);
+    at += word.size() + 1;
+    bool known = false;
+    for (int i = 0; i <= static_cast<int>(incident::EventType::kConflictSettled); ++i) {
+      const auto type = static_cast<incident::EventType>(i);
+      const bool in_group =
+          word.ends_with(".*") && name_of(type).starts_with(word.substr(0, word.size() - 1));
+      if (!in_group && name_of(type) != word) continue;
+      types.insert(type);
+      known = true;
+    }
+    if (!known) {
+      return crdt::Error("there is no event type \"" + std::string(word) +
+                         "\"; write one such as task.added, or a group such as incident.*");
+    }
+  }
+  return types;
+}
+
+// Returns the activity of a timeline record, unless another record of its request takes precedence.
+crdt::Result<std::optional<incident::Activity>> read_activity(crdt::Repository& repository,
+                                                              crdt::BytesView key) {
+  // The keys of one request's records differ only in their last eight bytes.
+  std::vector<crdt::Bytes> records;
+  incident::History own;
+  const auto scanned = repository.scan_records(key.substr(0, key.size() - 8),
+                                               [&](crdt::BytesView other, crdt::BytesView value) {
+                                                 records.emplace_back(value);
+                                                 if (other == key)
+                                                   own = incident::to_history({records.back()});
+                                                 return true;
+                                               });
+  if (!scanned) return scanned.error();
+  if (own.empty() || std::ranges::count(incident::to_history(records), own.front()) == 0) {
+    return std::optional<incident::Activity>();
+  }
+  return std::optional(std::move(own.front()));
+}
+
+crdt::Result<std::vector<FeedMessage>> read_incident_events(crdt::Repository& repository,
+                                                            crdt::BytesView key,
+                                                            const EventFilter& filter) {
+  std::vector<FeedMessage> messages;
+  const auto origin = origin_of(key, {});
+  if (!origin || incident::unix_seconds(origin->made) < filter.since) return messages;
+  const auto activity = read_activity(repository, key);
+  if (!activity) return activity.error();
+  if (!*activity) return messages;
+  const std::string_view name =
+      slack::timeline_document(key).substr(incident::kChannelKeyPrefix.size());
+  for (std::size_t i = 0; i < (*activity)->events.size(); ++i) {
+    if (!filter.types.empty() && !filter.types.contains((*activity)->events[i].type)) continue;
+    messages.push_back({kIncidentMessage, incident::event_json(name, **activity, i)});
+  }
+  return messages;
+}
+
+crdt::Result<Feed> incident_feed(const slack::Form& query) {
+  EventFilter filter;
+  if (query.has("type")) {
+    auto types = parse_event_types(query.at("type"));
+    if (!types) return types.error();
+    filter.types = *std::move(types);
+  }
+  if (query.has("since")) {
+    const auto since = crdt::number_in<std::int64_t>(query.at("since"));
+    if (!since || *since < 0) return crdt::Error("\"since\" is a time in Unix seconds");
+    filter.since = *since;
+  }
+  std::string prefix = slack::kTimelineKind + std::string(incident::kChannelKeyPrefix);
+  if (query.has("incident")) {
+    const auto id = incident::ChannelId::from_name(query.at("incident"));
+    if (!id || id->installation.empty() || id->channel.empty()) {
+      return crdt::Error("an incident is named by its workspace and channel, as in T012AB/C034CD");
+    }
+    prefix = slack::timeline_prefix(id->incident_key());
+  }
+  return Feed{Feed::Kind::kRecords, std::move(prefix),
+              std::to_string(filter.since).append(" ").append(query.at("type")),
+              [filter](FeedSource& source, const std::string& key, std::uint64_t) {
+                return read_incident_events(source.repository, key, filter);
+              }};
+}
+
+}  // namespace
+
+void serve_events(AdminContext& context, const AdminRequest& request) {
+  std::size_t known = 0;
+  for (const char* name : {"type", "incident", "since", "follow"}) {
+    known += request.query.has(name) ? 1 : 0;
+  }
+  if (known < request.query.size()) {
+    return refuse(context, request, 400,
+                  "the parameters of /events are type, incident, since and follow");
+  }
+  const std::string_view follow = request.query.has("follow") ? request.query.at("follow") : "true";
+  if (follow != "true" && follow != "false") {
+    return refuse(context, request, 400, "\"follow\" is true or false");
+  }
+  auto feed = incident_feed(request.query);
+  if (!feed) return refuse(context, request, 400, feed.error().message);
+  context.streams.open(context, request, *std::move(feed), follow == "true");
+}
+
+}  // namespace node

@@ -1,0 +1,20 @@
+// One event as JSON for programs outside Muster. docs/watches.md describes the fields.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+#include "slack/incident/model/events.h"
+
+namespace slack::incident {
+
+// "2026-03-01T14:05:09Z".
+[[nodiscard]] std::string iso_time(crdt::WallTime time);
+
+// Returns one line for `activity.events[index]`. `incident` is a ChannelId's name. Unlike the
+// postmortem, it looks up no names, so the text depends only on the arguments.
+[[nodiscard]] std::string event_json(std::string_view incident, const Activity& activity,
+                                     std::size_t index);
+
+}  // namespace slack::incident
