@@ -26,6 +26,7 @@
 #include "node/cli/common/help_format.h"
 #include "node/cli/data/backup.h"
 #include "node/cli/data/config.h"
+#include "node/cli/data/events.h"
 #include "node/cli/data/export.h"
 #include "node/cli/data/forget.h"
 #include "node/cli/data/import.h"
@@ -89,7 +90,7 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   group("Run a peer", {add_init, add_join, add_serve, add_status, add_doctor});
   group("Run a cluster", {add_invite, add_peers, add_admins, add_config, add_forget});
   group("Manage the Slack app", {add_manifest, add_onboard, add_personas});
-  group("Analyze incidents", {add_apply, add_models, add_replay});
+  group("Analyze incidents", {add_apply, add_models, add_replay, add_events});
   group("Keep what it holds", {add_backup, add_restore, add_export, add_import});
 }
 

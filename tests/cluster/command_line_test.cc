@@ -58,9 +58,9 @@ TEST(CommandLine, AWrongLineNamesTheCommandWhoseHelpItNeeds) {
 
 TEST(CommandLine, HelpFitsAHundredColumns) {
   for (const char* command :
-       {"admins", "backup",   "bench",   "config", "demo",  "doctor",   "export",
-        "forget", "import",   "init",    "invite", "join",  "manifest", "onboard",
-        "peers",  "personas", "restore", "serve",  "slack", "status"}) {
+       {"admins",  "backup", "bench",    "config",  "demo",   "doctor", "events",
+        "export",  "forget", "import",   "init",    "invite", "join",   "manifest",
+        "onboard", "peers",  "personas", "restore", "serve",  "slack",  "status"}) {
     const Outcome said = say({command, "--help"});
     EXPECT_EQ(said.code, 0);
     std::istringstream lines(said.text);

@@ -133,13 +133,17 @@ crdt::Result<nlohmann::json> AdminClient::upload(std::string_view target,
   return body_in(*answer, address_);
 }
 
-crdt::Result<void> AdminClient::stream(std::string_view method, std::string_view target,
-                                       const nlohmann::json& body,
-                                       const HttpClient::OnPart& on_part) {
-  const auto answer = http_.stream(call_of(method, target, body), on_part);
-  if (!answer) return crdt::Error(answer.error().message);
-  if (answer->status != 200) return refusal_in(*answer);
-  return {};
+crdt::Result<HttpAnswer> AdminClient::stream(std::string_view target,
+                                             const std::string& last_event_id,
+                                             const HttpClient::OnPart& on_part) {
+  HttpCall call = call_of("GET", target, nullptr);
+  if (!last_event_id.empty()) call.headers.emplace_back("Last-Event-ID", last_event_id);
+  return http_.stream(call, on_part);
+}
+
+crdt::Result<AdminClient> AdminClient::at(const std::string& address,
+                                          std::chrono::milliseconds timeout) const {
+  return open({.address = address, .token = token_}, timeout);
 }
 
 crdt::Result<nlohmann::json> body_in(const HttpAnswer& answer, const std::string& who) {

@@ -64,10 +64,14 @@ class AdminClient {
   [[nodiscard]] crdt::Result<nlohmann::json> upload(std::string_view target,
                                                     std::string_view media_type, std::string bytes);
 
-  // As ask(), for answers that come in parts (HttpClient::stream).
-  [[nodiscard]] crdt::Result<void> stream(std::string_view method, std::string_view target,
-                                          const nlohmann::json& body,
-                                          const HttpClient::OnPart& on_part);
+  // Requests server-sent events (HttpClient::stream). `last_event_id` may be empty.
+  [[nodiscard]] crdt::Result<HttpAnswer> stream(std::string_view target,
+                                                const std::string& last_event_id,
+                                                const HttpClient::OnPart& on_part);
+
+  // Returns a client that shows the same token to another peer.
+  [[nodiscard]] crdt::Result<AdminClient> at(const std::string& address,
+                                             std::chrono::milliseconds timeout) const;
 
   // The exit code where the last call or ask did not bring what was wanted.
   [[nodiscard]] int failure() const { return failure_; }

@@ -11,6 +11,7 @@
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/wait_options.h"
 #include "node/cli/data/config_text.h"
+#include "node/cli/data/config_watch.h"
 #include "node/os/log.h"
 #include "slack/text/exact_json.h"
 #include "slack/text/form.h"
@@ -183,6 +184,7 @@ void add_config(CLI::App& app, Action& action) {
       "    --if-version '' --wait all");
   add_config_list(*config, action);
   add_config_delete(*config, action);
+  add_config_watch(*config, action);
 }
 
 }  // namespace node::cli

@@ -110,6 +110,15 @@ TEST_F(AdminConfig, AConcurrentValueSurvivesADeletion) {
   EXPECT_EQ(get(1, "gone").status, 404);
 }
 
+TEST_F(AdminConfig, DeletingTheIncidentSettingsRestoresTheDefaults) {
+  const std::string defaults = cluster.type(0, "settings");
+  const json body = json::parse(R"({"value": {"permissions": {"declare": ["U012AB3CD"]}}})");
+  ASSERT_EQ(put(0, "incident/settings", body).status, 200);
+  EXPECT_NE(cluster.type(0, "settings"), defaults);
+  ASSERT_EQ(erase(0, "incident/settings").status, 200);
+  EXPECT_EQ(cluster.type(0, "settings"), defaults);
+}
+
 TEST_F(AdminConfig, ListsThePrefixInPages) {
   for (std::size_t i = 0; i <= node::kConfigPageKeys; ++i) {
     put(0, "a/" + std::to_string(1000 + i), {{"value", i}});

@@ -1,0 +1,36 @@
+// Reads a stream of the admin API, and resumes it on the next peer when the connection ends.
+#pragma once
+
+#include <functional>
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "node/cli/common/admin_client.h"
+
+namespace node::cli {
+
+struct StreamOptions {
+  AdminOptions admin;  // Its address is the first of `addresses`.
+  std::vector<std::string> addresses;
+};
+
+// Like add_admin_options(), but --address can be repeated. `options` outlives `command`.
+void add_stream_options(CLI::App& command, StreamOptions& options);
+
+// What a command's help says about failover, ending in an empty line.
+[[nodiscard]] const char* failover_help();
+
+struct StreamRequest {
+  std::string target;
+  std::string last_id;
+  bool follow = true;  // Keep trying while no peer can be reached.
+  // Receives every message but `end`, and prints to standard output.
+  std::function<void(std::string_view event, nlohmann::json data)> on_message;
+};
+
+// Runs until the stream is complete or cannot continue. Returns the exit code.
+[[nodiscard]] int read_stream(const StreamOptions& options, StreamRequest request);
+
+}  // namespace node::cli

@@ -1,0 +1,89 @@
+#include "node/cli/data/events.h"
+
+#include <CLI/CLI.hpp>
+#include <iostream>
+#include <memory>
+#include <optional>
+
+#include "crdt/base/number_in.h"
+#include "node/admin/feed.h"
+#include "node/cli/common/stream_client.h"
+#include "node/cli/data/recent_ids.h"
+#include "node/os/log.h"
+#include "slack/text/calendar.h"
+#include "slack/text/exact_json.h"
+#include "slack/text/form.h"
+
+namespace node::cli {
+namespace {
+
+constexpr std::size_t kEventIdsRemembered = 1'800'000;  // Fills a table of 18 MiB; there are two.
+
+struct EventsOptions {
+  StreamOptions stream;
+  std::optional<std::string> type;
+  std::optional<std::string> incident;
+  std::optional<std::string> since;
+  bool follow = false;
+  bool json = false;
+};
+
+crdt::Result<std::string> events_target(const EventsOptions& options) {
+  std::string target = options.follow ? "/events?follow=true" : "/events?follow=false";
+  if (options.type) target += '&' + slack::form_encode("type", *options.type);
+  if (options.incident) target += '&' + slack::form_encode("incident", *options.incident);
+  if (options.since) {
+    auto since = crdt::number_in<std::int64_t>(*options.since);
+    if (const auto day = slack::parse_date(*options.since)) {
+      since = std::chrono::sys_seconds(*day).time_since_epoch().count();
+    }
+    if (!since) return crdt::Error("--since is a date such as 2026-01-31, or Unix seconds");
+    target += "&since=" + std::to_string(*since);
+  }
+  return {boost::system::in_place_value, std::move(target)};
+}
+
+void print_event_line(const nlohmann::json& event) {
+  const auto text = [&](const char* name) { return escape_control(slack::string_at(event, name)); };
+  std::cout << text("time") << '\t' << text("incident") << '\t'
+            << escape_control(slack::string_at(slack::child(event, "actor"), "id")) << '\t'
+            << text("type") << '\t' << text("number") << '\t' << text("subject") << '\t'
+            << text(event.contains("command") ? "command" : "new") << '\n';
+}
+
+int print_events(const EventsOptions& options) {
+  const auto target = events_target(options);
+  if (!target) return failed(target.error(), kUnusable);
+  RecentIds printed(kEventIdsRemembered);
+  const auto on_message = [&](std::string_view name, const nlohmann::json& event) {
+    if (name != kIncidentMessage || !printed.insert(slack::string_at(event, "id"))) return;
+    if (!options.json) return print_event_line(event);
+    std::cout << slack::exact_json_text(event) << '\n';
+  };
+  return read_stream(options.stream, {*target, {}, options.follow, on_message});
+}
+
+}  // namespace
+
+void add_events(CLI::App& app, Action& action) {
+  auto options = std::make_shared<EventsOptions>();
+  CLI::App* command =
+      app.add_subcommand("events", "print incident events, for outside read models");
+  add_stream_options(*command, options->stream);
+  command->add_flag("-f,--follow", options->follow, "then print new events as they happen");
+  command->add_option("--type", options->type, "only these types, such as task.added,incident.*");
+  command->add_option("--incident", options->incident, "only this one, such as T012AB/C034CD");
+  command->add_option("--since", options->since, "only from this UTC date or Unix time on");
+  command->add_flag("--json", options->json, "print one JSON object per line");
+  command->footer(
+      "Columns are time, incident, actor, type, task number, subject and new value, separated by\n"
+      "tabs. Events contain the text of private incidents, so this needs an operator's token.\n\n" +
+      std::string(failover_help()) +
+      "Example:\n  muster events --since 2026-01-31 --follow --config /var/lib/muster/config.json");
+  command->callback([options, &action] {
+    require_peer(options->stream.admin);
+    action = [options] { return print_events(*options); };
+  });
+}
+
+}  // namespace node::cli
