@@ -125,7 +125,7 @@ muster_library(slack "${slack_sources}" crdt OpenSSL::Crypto nlohmann_json::nloh
                PkgConfig::UTF8PROC)
 
 # The replica and the engine that drives it, without sockets or files.
-muster_sources(replica_sources node/core node/state node/admin node/replica node/engine)
+muster_sources(replica_sources node/core node/state node/feed node/admin node/replica node/engine)
 muster_library(replica "${replica_sources}" gossip slack absl::btree absl::flat_hash_set)
 
 # The store on disk and the operating system wrappers. The simulator links them too.

@@ -6,10 +6,9 @@
 
 #include "crdt/base/number_in.h"
 #include "node/admin/streams.h"
-#include "node/state/records.h"
+#include "node/feed/event_json.h"
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/history.h"
-#include "slack/incident/view/event_json.h"
 
 namespace node {
 namespace {
@@ -31,7 +30,7 @@ crdt::Result<std::set<incident::EventType>> parse_event_types(std::string_view l
     for (int i = 0; i <= static_cast<int>(incident::EventType::kConflictSettled); ++i) {
       const auto type = static_cast<incident::EventType>(i);
       const bool in_group =
-          word.ends_with(".*") && name_of(type).starts_with(word.substr(0, word.size() - 1));
+          word.ends_with('*') && name_of(type).starts_with(word.substr(0, word.size() - 1));
       if (!in_group && name_of(type) != word) continue;
       types.insert(type);
       known = true;
@@ -68,8 +67,8 @@ crdt::Result<std::vector<FeedMessage>> read_incident_events(crdt::Repository& re
                                                             crdt::BytesView key,
                                                             const EventFilter& filter) {
   std::vector<FeedMessage> messages;
-  const auto origin = origin_of(key, {});
-  if (!origin || incident::unix_seconds(origin->made) < filter.since) return messages;
+  const std::int64_t second = incident::unix_seconds(slack::timeline_time(key));
+  if (second == 0 || second < filter.since) return messages;  // A malformed key reads as 0.
   const auto activity = read_activity(repository, key);
   if (!activity) return activity.error();
   if (!*activity) return messages;
@@ -77,7 +76,7 @@ crdt::Result<std::vector<FeedMessage>> read_incident_events(crdt::Repository& re
       slack::timeline_document(key).substr(incident::kChannelKeyPrefix.size());
   for (std::size_t i = 0; i < (*activity)->events.size(); ++i) {
     if (!filter.types.empty() && !filter.types.contains((*activity)->events[i].type)) continue;
-    messages.push_back({kIncidentMessage, incident::event_json(name, **activity, i)});
+    messages.push_back({kIncidentMessage, event_json(name, **activity, i)});
   }
   return messages;
 }

@@ -12,7 +12,7 @@
 #include <set>
 
 #include "node/admin/api.h"
-#include "node/admin/feed_reader.h"
+#include "node/feed/feed_reader.h"
 
 namespace node {
 

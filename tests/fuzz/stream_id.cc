@@ -1,5 +1,5 @@
 // The Last-Event-ID header of a stream.
-#include "node/admin/stream_id.h"
+#include "node/feed/stream_id.h"
 
 #include "tests/fuzz/target.h"
 

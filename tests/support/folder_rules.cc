@@ -25,7 +25,8 @@ const std::vector<std::string_view> kFolderOrder = {
     "slack/persona/input", "slack/persona/model", "slack/persona/work", "slack/persona/front",
     kAnyFeature, "slack", "slack/fake/core", "slack/fake/channels", "slack/fake",
 
-    "node/core", "node/state", "node/admin", "node/replica", "node/engine", "node/os", "node/disk",
+    "node/core", "node/state", "node/feed", "node/admin", "node/replica", "node/engine",
+    "node/os", "node/disk",
     "node/net", "node/s3", "node/picture", "node/telemetry", "node/socket", "node/config",
     "node/backup", "node/server", "node/cli/common", "node/cli/diagnose", "node/cli/cluster",
     "node/cli/data", "node/cli/app", "node/cli/models", "node/cli/harness", "node/cli/demo",

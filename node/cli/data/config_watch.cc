@@ -5,10 +5,10 @@
 #include <memory>
 #include <utility>
 
-#include "node/admin/feed.h"
 #include "node/cli/common/stream_client.h"
 #include "node/cli/data/config_text.h"
 #include "node/cli/data/watch_filter.h"
+#include "node/feed/feed.h"
 #include "slack/text/form.h"
 
 namespace node::cli {

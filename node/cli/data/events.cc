@@ -6,9 +6,9 @@
 #include <optional>
 
 #include "crdt/base/number_in.h"
-#include "node/admin/feed.h"
 #include "node/cli/common/stream_client.h"
 #include "node/cli/data/recent_ids.h"
+#include "node/feed/feed.h"
 #include "node/os/log.h"
 #include "slack/text/calendar.h"
 #include "slack/text/exact_json.h"

@@ -1,4 +1,4 @@
-#include "node/admin/feed_reader.h"
+#include "node/feed/feed_reader.h"
 
 #include <utility>
 

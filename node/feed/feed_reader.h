@@ -8,8 +8,8 @@
 #include <optional>
 #include <string>
 
-#include "node/admin/feed.h"
-#include "node/admin/stream_id.h"
+#include "node/feed/feed.h"
+#include "node/feed/stream_id.h"
 
 namespace node {
 

@@ -1,4 +1,4 @@
-#include "node/admin/stream_id.h"
+#include "node/feed/stream_id.h"
 
 #include <array>
 #include <charconv>

@@ -1,21 +1,16 @@
-#include "slack/incident/view/event_json.h"
+#include "node/feed/event_json.h"
 
-#include "slack/incident/view/phrases.h"
+#include "slack/text/calendar.h"
 #include "slack/text/json_writer.h"
 
-namespace slack::incident {
+namespace node {
 
-std::string iso_time(crdt::WallTime time) {
-  std::string text = utc_text(time) + 'Z';
-  text[text.find(' ')] = 'T';
-  return text;
-}
-
-std::string event_json(std::string_view incident, const Activity& activity, std::size_t index) {
-  const Event& event = activity.events.at(index);
+std::string event_json(std::string_view incident, const slack::incident::Activity& activity,
+                       std::size_t index) {
+  const slack::incident::Event& event = activity.events.at(index);
   const std::string request = to_string(activity.request);
   std::string out;
-  JsonWriter json(out);
+  slack::JsonWriter json(out);
   const auto field_or_null = [&json](std::string_view name, std::string_view text) {
     text.empty() ? json.key(name).raw("null") : json.field(name, text);
   };
@@ -23,7 +18,10 @@ std::string event_json(std::string_view incident, const Activity& activity, std:
   json.begin_object().field("id",
                             std::string(incident) + '/' + request + '/' + std::to_string(index));
   json.field("incident", incident).field("type", name_of(event.type));
-  json.field("time", iso_time(activity.time));
+  const std::chrono::sys_seconds time{
+      std::chrono::seconds(slack::incident::unix_seconds(activity.time))};
+  const auto day = std::chrono::floor<std::chrono::days>(time);
+  json.field("time", slack::date_text(day) + 'T' + slack::clock_text(time - day) + 'Z');
   if (activity.actor.empty()) {
     json.key("actor").raw("null");
   } else {
@@ -43,4 +41,4 @@ std::string event_json(std::string_view incident, const Activity& activity, std:
   return out;
 }
 
-}  // namespace slack::incident
+}  // namespace node

@@ -7,14 +7,11 @@
 
 #include "slack/incident/model/events.h"
 
-namespace slack::incident {
-
-// "2026-03-01T14:05:09Z".
-[[nodiscard]] std::string iso_time(crdt::WallTime time);
+namespace node {
 
 // Returns one line for `activity.events[index]`. `incident` is a ChannelId's name. Unlike the
 // postmortem, it looks up no names, so the text depends only on the arguments.
-[[nodiscard]] std::string event_json(std::string_view incident, const Activity& activity,
-                                     std::size_t index);
+[[nodiscard]] std::string event_json(std::string_view incident,
+                                     const slack::incident::Activity& activity, std::size_t index);
 
-}  // namespace slack::incident
+}  // namespace node
