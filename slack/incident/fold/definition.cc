@@ -97,12 +97,12 @@ Aggregate read_aggregate(const ValueReader& item, const Names& events) {
   const std::string name = text.substr(0, open);
   const std::string argument =
       open == text.npos ? "" : text.substr(open + 1, text.size() - open - 2);
-  const auto percent = name == "median"        ? std::optional(50U)
-                       : name.starts_with('p') ? crdt::number_in<unsigned>(name.substr(1))
-                                               : std::nullopt;
+  constexpr unsigned kNoPercent = 101;
+  unsigned percent = name == "median" ? 50 : kNoPercent;
+  if (name.starts_with('p')) percent = crdt::number_in<unsigned>(name.substr(1)).value_or(percent);
+  const bool is_percentile = percent < kNoPercent;
   const auto* function = std::ranges::find(kFunctionNames, name);
-  const bool known =
-      percent ? *percent <= 100 : function != kFunctionNames.end() && name != "count";
+  const bool known = is_percentile || (function != kFunctionNames.end() && name != "count");
   if (!known || argument.empty() || !text.ends_with(')')) {
     item.fail(
         "expected count, distinct(FIELD), or sum, min, max, mean, median or p0 to p100 of a "
@@ -110,8 +110,8 @@ Aggregate read_aggregate(const ValueReader& item, const Names& events) {
     return {};
   }
   Aggregate aggregate{name + '_' + argument, Function::kPercentile};
-  if (!percent) aggregate.function = static_cast<Function>(function - kFunctionNames.begin());
-  aggregate.percent = percent.value_or(0);
+  if (!is_percentile) aggregate.function = static_cast<Function>(function - kFunctionNames.begin());
+  aggregate.percent = is_percentile ? percent : 0;
   if (aggregate.function == Function::kDistinct) {
     aggregate.dimension = read_choice<Dimension>(item, argument, kDimensionNames);
   } else {

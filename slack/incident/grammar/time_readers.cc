@@ -126,13 +126,11 @@ Match read_period(const Call& call) {
   if (has_word("all alltime all-time", *text)) return Reading{ShowStats{std::chrono::days(0)}};
   // "24h" is one day, "30" is days, and "month" is one month. "6m" is not clear.
   const auto minutes = text->ends_with('m') ? std::nullopt : parse_amount(*text, kMinutesPerUnit);
-  auto days = minutes ? std::optional((*minutes + 24 * 60 - 1) / (24 * 60)) : std::nullopt;
+  std::int64_t days = minutes ? (*minutes + 24 * 60 - 1) / (24 * 60) : -1;
   for (const std::string& amount : {*text, *text + 'd', '1' + *text}) {
-    if (!days) days = parse_amount(amount, kDaysPerUnit);
+    if (days < 0) days = parse_amount(amount, kDaysPerUnit).value_or(-1);
   }
-  if (days && *days > 0 && *days <= kLookBackMax.count()) {
-    return Reading{ShowStats{std::chrono::days(*days)}};
-  }
+  if (days > 0 && days <= kLookBackMax.count()) return Reading{ShowStats{std::chrono::days(days)}};
   if (call.arguments.size() > 1 || !is_digit(text->front())) return std::nullopt;
   return ask("For which period? Give one such as `7d`, `12w`, `6mo`, `1y` or `all`.",
              {ShowStats{}});
