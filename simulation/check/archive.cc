@@ -226,4 +226,19 @@ std::optional<std::string> Archive::lacking(const StoreView& view,
   return std::nullopt;
 }
 
+void Archive::check_kept(const StoreView& view, Cluster& cluster,
+                         const std::vector<NodeIndex>& nodes, bool nothing_lost) {
+  const auto lacks = lacking(view, horizon_of(cluster.store(nodes.front())));
+  if (lacks && nothing_lost) {
+    verdict_.fail({"safety", "nothing young is forgotten", *lacks, scheduler_.now()});
+  }
+  for (const NodeIndex node : nodes) {
+    const std::size_t hidden = hidden_rows(cluster.store(node));
+    if (hidden == 0) continue;
+    verdict_.fail({"liveness", "what is forgotten is erased",
+                   std::to_string(hidden) + " records are left on " + letter_of(node),
+                   scheduler_.now()});
+  }
+}
+
 }  // namespace simulation

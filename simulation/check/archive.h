@@ -63,6 +63,10 @@ class Archive {
   // A record that is neither in `view` nor hidden by `horizon`; nothing where there is none.
   [[nodiscard]] std::optional<std::string> lacking(const StoreView& view,
                                                    const crdt::Horizon& horizon) const;
+  // Checks that `nodes`, whose stores equal `view`, have erased what is below the horizon. If
+  // `nothing_lost`, also checks that they have every record above it.
+  void check_kept(const StoreView& view, Cluster& cluster, const std::vector<NodeIndex>& nodes,
+                  bool nothing_lost);
 
  private:
   struct Entry {

@@ -26,7 +26,7 @@ const std::vector<Clash>& clashes() {
   static const std::vector<Clash> kClashes{
       {"--replay",
        {"--seed", "--seeds", "--for", "--minutes", "--hours", "--nodes", "--members", "--faults",
-        "--store", "--personas", "--incidents"},
+        "--store", "--personas", "--incidents", "--models"},
        "the plan in the file says it"},
       {"--hours", {"--minutes"}, "both say how long a run is"},
       {"--for", {"--seeds"}, "both say when to stop"},
@@ -118,10 +118,12 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
                     arguments.faults != "all" && !arguments.faults.starts_with("-");
   options.personas = arguments.personas.value_or(0);
   options.incidents = arguments.incidents.value_or(0);
+  options.models = arguments.models.value_or(0);
   // No injected bug needs these workloads, so those runs do not spend time on them.
   const bool by_chance = !request.exactly && arguments.plant.empty() && !arguments.planted_table;
   request.personas_by_chance = by_chance && !arguments.personas && options.incidents == 0;
   request.incidents_by_chance = by_chance && !arguments.incidents && options.personas == 0;
+  request.models_by_chance = (by_chance || options.incidents > 0) && !arguments.models;
   if (arguments.replay.empty()) return request;
   auto text = read_file(arguments.replay);
   if (!text) return text.error();
@@ -144,6 +146,7 @@ std::string replay_line(const Arguments& arguments, std::uint64_t seed) {
   if (arguments.members > 0) line += " --members " + std::to_string(arguments.members);
   if (arguments.personas) line += " --personas " + std::to_string(*arguments.personas);
   if (arguments.incidents) line += " --incidents " + std::to_string(*arguments.incidents);
+  if (arguments.models) line += " --models " + std::to_string(*arguments.models);
   std::array<char, 32> number{};
   if (arguments.hours > 0) {
     std::snprintf(number.data(), number.size(), " --hours %g", arguments.hours);

@@ -25,6 +25,7 @@ struct Arguments {
   std::uint64_t members = 0;
   std::optional<std::uint64_t> personas;   // If absent, the seed decides.
   std::optional<std::uint64_t> incidents;  // If absent, the seed decides.
+  std::optional<std::uint64_t> models;     // If absent, the seed decides.
   double minutes = 10;
   double hours = 0;
   std::string wall_clock;

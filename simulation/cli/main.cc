@@ -80,6 +80,10 @@ Incidents
   In some runs, users also declare and run incidents, and each request goes to several peers.
   --incidents 3 makes that the main workload, in three channels. --incidents 0 turns it off.
 
+Read models
+  In some runs, operators also apply, delete, replay and query read models. --models 3 does that in
+  every run, with three names. --models 0 turns it off.
+
 Examples
   muster-sim --seed 7                            one run, in full words
   muster-sim --seed 1 --seeds 500 --twice        each seed in two processes, compared
@@ -291,6 +295,8 @@ void add_options(CLI::App& app, Arguments& to) {
       ->check(CLI::Range(std::uint64_t{0}, kPersonasMax));
   app.add_option("--incidents", to.incidents, "channels of the incident workload; default: by seed")
       ->check(CLI::Range(std::uint64_t{0}, kIncidentsMax));
+  app.add_option("--models", to.models, "names of read models; default: by seed")
+      ->check(CLI::Range(std::uint64_t{0}, kModelNamesMax));
   app.add_option("--faults", to.faults, "what may break; default: default");
   app.add_option("--store", to.store, "what nodes keep their state in: memory (default) or lmdb");
   app.add_option("--replay", to.replay, "run the plan in this file")->check(CLI::ExistingFile);

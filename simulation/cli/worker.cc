@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "simulation/plan/incidents.h"
+#include "simulation/plan/models.h"
 #include "simulation/plan/personas.h"
 #include "simulation/plan/planted.h"
 #include "simulation/report/diagram_page.h"
@@ -38,6 +39,7 @@ crdt::Result<WorkerRequest> parse_request(const std::string& line) {
   request.exactly = in.value("exactly", false);
   request.personas_by_chance = in.value("personas_by_chance", false);
   request.incidents_by_chance = in.value("incidents_by_chance", false);
+  request.models_by_chance = in.value("models_by_chance", false);
   request.plan = in.value("plan", "");
   request.keep_digests = in.value("keep", false);
   request.html = in.value("html", "");
@@ -87,6 +89,7 @@ crdt::Result<Plan> WorkerRequest::make_plan() const {
   if (drawn.incidents > 0) focus_on_incidents(drawn);
   if (personas_by_chance) add_personas_by_chance(drawn);
   if (incidents_by_chance) add_incidents_by_chance(drawn);
+  if (models_by_chance) add_models_by_chance(drawn);
   return draw_plan(drawn);
 }
 
@@ -95,6 +98,7 @@ std::string to_json(const WorkerRequest& request) {
   if (!request.plan.empty()) out["plan"] = request.plan;
   if (request.personas_by_chance) out["personas_by_chance"] = true;
   if (request.incidents_by_chance) out["incidents_by_chance"] = true;
+  if (request.models_by_chance) out["models_by_chance"] = true;
   if (request.keep_digests) out["keep"] = true;
   if (!request.html.empty()) out["html"] = request.html;
   if (!request.planted.empty()) out["planted"] = request.planted;

@@ -29,6 +29,7 @@ struct WorkerRequest {
 
   bool personas_by_chance = false;   // The seed decides whether the run has personas.
   bool incidents_by_chance = false;  // The seed decides whether it has the incident workload.
+  bool models_by_chance = false;     // The seed decides whether it has read models.
 
   [[nodiscard]] crdt::Result<Plan> make_plan() const;
 };

@@ -263,6 +263,7 @@ void Cluster::lose_contents(NodeIndex index, Disk::Contents contents) {
 void Cluster::count_loss(NodeIndex node) { ++nodes_[node]->losses; }
 
 bool Cluster::unreadable(NodeIndex node) const { return nodes_[node]->unreadable; }
+bool Cluster::lost_record(NodeIndex node) const { return nodes_[node]->lost_record; }
 
 // --- batches ---
 
@@ -395,6 +396,7 @@ void Cluster::perform(Node& node, node::Effects&& effects) {
   for (node::Notice& notice : effects.notices) {
     note(node, "notes", notice.text);
     if (notice.text.starts_with("caught up")) coverage_.reach(Mark::kCaughtUp);
+    if (notice.text.ends_with("is lost: no peer holds a sound copy")) node.lost_record = true;
     if (notice.text.find("under the same vector") != std::string::npos) {
       united_ = node.config.name + ": " + notice.text;
     }

@@ -113,6 +113,8 @@ class Cluster final : private NetworkUser {
   void count_loss(NodeIndex node);  // What it promised is void: a new incarnation().
   // It is down because it could not read its store.
   [[nodiscard]] bool unreadable(NodeIndex node) const;
+  // Whether it has reported a corrupt record that no peer could repair.
+  [[nodiscard]] bool lost_record(NodeIndex node) const;
   // What tells this life of a running process from its others: which id its Replica drew. Nothing
   // where that drew another since.
   [[nodiscard]] std::optional<std::uint64_t> life(NodeIndex node) const;

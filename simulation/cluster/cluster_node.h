@@ -41,6 +41,7 @@ struct Cluster::Node final : node::Performer {
   Program program;
   bool retires = false;  // With the next death within a batch.
   bool unreadable = false;
+  bool lost_record = false;
   bool turn_due = false;
   Time busy_until{};
   Duration commit_took{};  // Of the batch whose effects are being performed.

@@ -102,6 +102,13 @@ constexpr std::array<std::string_view, kMarks> kMarkNames{
     "a summary was current",
     "a private incident had no summary",
     "two peers applied one incident request concurrently",
+    "a model was applied during a partition",
+    "a model had two concurrent definitions",
+    "a model was replayed",
+    "a request about a model was retried on another peer",
+    "a node crashed during a back-fill",
+    "a live result with events was compared with the fold",
+    "a late event changed the duration of a phase",
     "two peers applied one undo to different changes",
     "a stored value came from a handling that the history omits",
     "an incident was merged with another",
@@ -112,6 +119,7 @@ constexpr std::array<std::string_view, kMarks> kMarkNames{
     "a notice was posted again after a refused search",
     "a DM was dropped after Slack refused it",
     "a reminder was dropped in favor of another owner's",
+    "a result differed after a record that no peer could repair",
     "a summary was left behind",
 };
 

@@ -111,8 +111,15 @@ enum class Mark {
   kSummaryChecked,
   kPrivateIncidentChecked,
   kIncidentHandledTwice,
-  // From here on, the marks count exceptions that the incident checkers apply. Some are too rare
-  // for --every-mark to require them.
+  kModelAppliedInPartition,
+  kModelInConflict,
+  kModelReplayed,
+  kModelStepRetried,
+  kCrashInBackFill,
+  kLiveResultChecked,
+  kPhaseDurationRevised,
+  // From here on, the marks count exceptions that the incident and model checkers apply. Some are
+  // too rare for --every-mark to require them.
   kUndoRevertedTwo,
   kReplayNeededSecondHandling,
   kIncidentMerged,
@@ -123,6 +130,7 @@ enum class Mark {
   kRepostedWithoutSearch,
   kDirectMessageRefused,
   kReminderYielded,
+  kResultKeptLostRecord,
   kSummaryOrphaned,
 };
 

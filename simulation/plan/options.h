@@ -67,6 +67,17 @@ enum class FaultKind {
   return kind >= FaultKind::kSlackLimited;
 }
 
+// Whether it separates its nodes from the others.
+[[nodiscard]] inline bool cuts_groups(FaultKind kind) {
+  return kind == FaultKind::kPartition || kind == FaultKind::kOneWay ||
+         kind == FaultKind::kBridge || kind == FaultKind::kFlapping || kind == FaultKind::kSwizzle;
+}
+
+// Whether it stops its nodes and leaves them their disks.
+[[nodiscard]] inline bool crashes_nodes(FaultKind kind) {
+  return kind == FaultKind::kCrash || kind == FaultKind::kPowerLoss || kind == FaultKind::kAllDown;
+}
+
 struct FaultInfo {
   FaultKind kind;
   std::string_view name;   // On the command line and in plans.
@@ -123,6 +134,7 @@ struct Options {
   std::uint64_t event_fault_percent = 0;  // Of Slack's events: delayed, duplicated or lost.
   Duration token_lifetime{};              // Zero disables token rotation.
   std::uint64_t incidents = 0;            // Channels of the incident workload.
+  std::uint64_t models = 0;               // Names under which operators declare read models.
   StoreKind store = StoreKind::kMemory;
   std::set<FaultKind> faults;
 
@@ -135,7 +147,8 @@ inline constexpr std::uint64_t kNodesMax = 26;  // A letter each, and gossip's o
 inline constexpr std::uint64_t kMembersMin = 2;
 inline constexpr std::uint64_t kPersonasMax =
     20;  // More would exceed Slack's rate limit for photos.
-inline constexpr std::uint64_t kIncidentsMax = 20;  // With more, each channel gets few steps.
+inline constexpr std::uint64_t kIncidentsMax = 20;   // With more, each channel gets few steps.
+inline constexpr std::uint64_t kModelNamesMax = 32;  // A cluster runs no more models.
 inline constexpr Duration kLengthMax = 24h;
 
 // Where records are kept for minutes, nobody may send anything again after more than this: in

@@ -4,6 +4,7 @@
 
 #include "simulation/core/dice.h"
 #include "simulation/plan/incidents.h"
+#include "simulation/plan/models.h"
 #include "simulation/plan/orders.h"
 #include "simulation/plan/people.h"
 #include "simulation/plan/personas.h"
@@ -26,11 +27,6 @@ std::vector<NodeIndex> draw_nodes(Dice& dice, std::uint64_t nodes, std::uint64_t
   all.resize(std::min<std::uint64_t>(count, nodes));
   std::sort(all.begin(), all.end());
   return all;
-}
-
-bool cuts_groups(FaultKind kind) {
-  return kind == FaultKind::kPartition || kind == FaultKind::kOneWay ||
-         kind == FaultKind::kBridge || kind == FaultKind::kFlapping || kind == FaultKind::kSwizzle;
 }
 
 // How many nodes it hits: a side of a cut, or one or two.
@@ -117,6 +113,7 @@ Plan draw_plan(const Options& options) {
   Plan plan{options, draw_commands(options), draw_faults(options), {}, draw_persona_steps(options)};
   plan.incidents = draw_incident_steps(options);
   if (options.members > 0) draw_orders(plan);
+  plan.models = draw_model_steps(options, plan.faults);
   return plan;
 }
 
@@ -157,8 +154,8 @@ std::string words_of(const Command& command) {
 }
 
 std::size_t events_of(const Plan& plan) {
-  std::size_t events =
-      plan.commands.size() + plan.orders.size() + plan.faults.size() + plan.personas.size();
+  std::size_t events = plan.commands.size() + plan.orders.size() + plan.faults.size() +
+                       plan.personas.size() + plan.models.size();
   for (const Command& command : plan.commands) events += command.doubles.size();
   for (const Command& step : plan.incidents) events += 1 + step.doubles.size();
   return events;

@@ -130,6 +130,19 @@ struct PersonaStep {
   bool operator==(const PersonaStep&) const = default;
 };
 
+enum class ModelAction { kApply, kDelete, kReplay, kShow };
+
+// An operator's request about a read model.
+struct ModelStep {
+  ModelAction action = ModelAction::kShow;
+  Time at{};
+  std::string name;
+  std::vector<NodeIndex> peers;  // Asked in turn, until one serves the request.
+  std::string definition{};      // JSON, for kApply.
+
+  bool operator==(const ModelStep&) const = default;
+};
+
 struct Plan {
   Options options;
   std::vector<Command> commands;
@@ -137,6 +150,7 @@ struct Plan {
   std::vector<Order> orders;
   std::vector<PersonaStep> personas{};
   std::vector<Command> incidents{};  // See simulation/plan/incidents.h.
+  std::vector<ModelStep> models{};
 
   bool operator==(const Plan&) const = default;
 };

@@ -8,19 +8,23 @@
 //   0:21.000000 order join about=d token=t1 to=a,b
 //   0:22.000000 persona onboard user=UP1 to=a emoji=:house: name=Home photo=house
 //   0:23.000000 incident trigger=1 user=UI1 channel=CI1 to=a doubles=b@0:01.000000 text=/ir sev 1
+//   0:24.000000 model apply name=m1 to=a,b text={"events":"*","aggregate":"count"}
 //
 // '*' marks a delivery with a signature of its own, '@' one that comes so much later. Lines that
 // begin with '#' are remarks. By hand, trigger, doubles, amount and salt may be left out.
 #include <algorithm>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
 
 #include "crdt/base/number_in.h"
 #include "simulation/plan/incidents.h"
+#include "simulation/plan/models.h"
 #include "simulation/plan/personas.h"
 #include "simulation/plan/plan.h"
 #include "slack/fake/workspace.h"
+#include "slack/text/json_reader.h"
 
 namespace simulation {
 namespace {
@@ -51,25 +55,32 @@ std::string line_of(const Command& command, const char* kind) {
          " text=" + command.text;
 }
 
+std::string list_of(const std::vector<NodeIndex>& nodes) {
+  std::string text = names_of(nodes);
+  std::erase(text, ' ');
+  return text;
+}
+
 std::string line_of(const Fault& fault) {
-  std::string nodes = names_of(fault.nodes);
-  std::erase(nodes, ' ');
   return to_text(fault.at) + " fault " + std::string(info_of(fault.kind).name) +
-         " for=" + to_text(fault.lasts) + " nodes=" + nodes +
+         " for=" + to_text(fault.lasts) + " nodes=" + list_of(fault.nodes) +
          " amount=" + std::to_string(fault.amount) + " salt=" + std::to_string(fault.salt);
 }
 
 std::string line_of(const Order& order) {
-  std::string peers = names_of(order.peers);
-  std::erase(peers, ' ');
   std::string text = to_text(order.at) + " order ";
   text += all_orders()[static_cast<std::size_t>(order.kind)].name;
-  return text + " about=" + order.about + " token=" + order.token + " to=" + peers;
+  return text + " about=" + order.about + " token=" + order.token + " to=" + list_of(order.peers);
 }
 
 std::string line_of(const PersonaStep& step) {
   return to_text(step.at) + " persona " + std::string(info_of(step.action).name) +
          " user=" + step.user + arguments_of(step);
+}
+
+std::string line_of(const ModelStep& step) {
+  return to_text(step.at) + " model " + std::string(name_of(step.action)) + " name=" + step.name +
+         " to=" + list_of(step.peers) + (step.definition.empty() ? "" : " text=" + step.definition);
 }
 
 std::string_view take(std::string_view& text, char until) {
@@ -301,6 +312,25 @@ crdt::Result<void> parse_persona_step(Time at, std::string_view line, Plan& plan
   return in.end();
 }
 
+crdt::Result<void> parse_model_step(Time at, std::string_view line, Plan& plan) {
+  if (plan.options.models == 0) return crdt::Error("a model step needs the option models=1");
+  const std::string_view name = take(line, ' ');
+  const auto* action = std::ranges::find(kModelActionNames, name);
+  if (action == kModelActionNames.end()) {
+    return crdt::Error("there is no model step called \"" + std::string(name) + "\"");
+  }
+  Reader in(line, plan.options.nodes);
+  ModelStep step{static_cast<ModelAction>(action - kModelActionNames.begin()), at,
+                 std::string(in.take("name")), in.nodes("to")};
+  if (step.peers.empty()) in.complain("names no node", "to", "");
+  if (step.action == ModelAction::kApply) {
+    step.definition = in.take("text");
+    if (!slack::parse_json(step.definition)) in.complain("is not JSON", "text", step.definition);
+  }
+  plan.models.push_back(std::move(step));
+  return in.end();
+}
+
 crdt::Result<void> parse_line(std::string_view line, Plan& plan,
                               std::set<std::uint64_t>& triggers) {
   const std::string_view time = take(line, ' ');
@@ -317,6 +347,7 @@ crdt::Result<void> parse_line(std::string_view line, Plan& plan,
   }
   if (kind == "fault") return parse_fault(*at, line, plan);
   if (kind == "incident") return parse_incident_step(*at, line, plan);
+  if (kind == "model") return parse_model_step(*at, line, plan);
   if (kind == "persona") return parse_persona_step(*at, line, plan);
   if (kind == "order" && plan.options.members > 0) return parse_order(*at, line, plan);
   if (kind == "order") return crdt::Error("only a run with members=2 or more has operators");
@@ -336,6 +367,7 @@ std::string to_text(const Plan& plan) {
     lines.emplace_back(step.at, line_of(step, " incident"));
   }
   for (const PersonaStep& step : plan.personas) lines.emplace_back(step.at, line_of(step));
+  for (const ModelStep& step : plan.models) lines.emplace_back(step.at, line_of(step));
   std::stable_sort(lines.begin(), lines.end(),
                    [](const auto& a, const auto& b) { return a.first < b.first; });
   std::string text = std::string(kOptions) + to_text(plan.options) + "\n";

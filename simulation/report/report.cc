@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "simulation/plan/incidents.h"
+#include "simulation/plan/models.h"
 #include "simulation/plan/personas.h"
 
 namespace simulation {
@@ -107,6 +108,7 @@ std::string story_of(const Plan& plan) {
   for (const Fault& fault : plan.faults) lines.emplace_back(fault.at, words_of(fault));
   for (const Order& order : plan.orders) lines.emplace_back(order.at, words_of(order));
   for (const PersonaStep& step : plan.personas) lines.emplace_back(step.at, words_of(step));
+  for (const ModelStep& step : plan.models) lines.emplace_back(step.at, words_of(step));
   for (const Command& step : plan.incidents) {
     lines.emplace_back(step.at, words_of_incident_step(step));
   }

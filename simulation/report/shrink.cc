@@ -38,6 +38,7 @@ class Shrinker {
       thin([](Plan& plan) -> std::vector<Command>& { return plan.commands; });
       thin([](Plan& plan) -> std::vector<PersonaStep>& { return plan.personas; });
       thin([](Plan& plan) -> std::vector<Command>& { return plan.incidents; });
+      thin([](Plan& plan) -> std::vector<ModelStep>& { return plan.models; });
       simplify();
     } while (size() < before && best_.tries < kTriesMax);
     return std::move(best_);
@@ -87,6 +88,7 @@ class Shrinker {
     std::erase_if(plan.orders, [&](const Order& order) { return order.at > end; });
     std::erase_if(plan.personas, [&](const PersonaStep& step) { return step.at > end; });
     std::erase_if(plan.incidents, [&](const Command& step) { return step.at > end; });
+    std::erase_if(plan.models, [&](const ModelStep& step) { return step.at > end; });
     take(std::move(plan));
     end_sooner();
   }
@@ -176,6 +178,9 @@ class Shrinker {
         }
       }
       for (PersonaStep& step : plan.personas) step.node %= nodes;
+      for (ModelStep& step : plan.models) {
+        for (NodeIndex& peer : step.peers) peer %= nodes;
+      }
       for (Fault& fault : plan.faults) {
         std::erase_if(fault.nodes, [&](NodeIndex node) { return node >= nodes; });
       }
@@ -214,6 +219,7 @@ class Shrinker {
     for (const Order& order : plan.orders) moments.insert(order.at);
     for (const PersonaStep& step : plan.personas) moments.insert(step.at);
     for (const Command& step : plan.incidents) moments.insert(step.at);
+    for (const ModelStep& step : plan.models) moments.insert(step.at);
     const auto earlier = [&](Time at) {
       Duration out{};
       Time before{};
@@ -229,6 +235,7 @@ class Shrinker {
     for (Order& order : plan.orders) order.at = earlier(order.at);
     for (PersonaStep& step : plan.personas) step.at = earlier(step.at);
     for (Command& step : plan.incidents) step.at = earlier(step.at);
+    for (ModelStep& step : plan.models) step.at = earlier(step.at);
     take(std::move(plan));
   }
 
@@ -239,6 +246,7 @@ class Shrinker {
     for (const Order& order : plan.orders) last = std::max(last, order.at);
     for (const PersonaStep& step : plan.personas) last = std::max(last, step.at);
     for (const Command& step : plan.incidents) last = std::max(last, step.at);
+    for (const ModelStep& step : plan.models) last = std::max(last, step.at);
     for (const Fault& fault : plan.faults) {
       if (fault.kind != FaultKind::kBroken) last = std::max(last, fault.at + fault.lasts);
     }

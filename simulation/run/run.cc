@@ -21,6 +21,7 @@
 #include "simulation/run/bounds.h"
 #include "simulation/run/diagram_watch.h"
 #include "simulation/run/liars.h"
+#include "simulation/run/model_workload.h"
 #include "simulation/run/operators.h"
 #include "simulation/run/persona_audit.h"
 #include "simulation/run/traffic.h"
@@ -50,6 +51,7 @@ class Runner {
         incidents_(
             plan, cluster_, scheduler_, [this] { return calm(); },
             [this](const auto& request, auto second) { oracle_.sent(request, second); }),
+        models_(plan, cluster_, scheduler_, coverage_, verdict_, operators_),
         looks_(plan.options.seed, "looks") {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       archive_.add_node(cluster_.disk(node));
@@ -75,6 +77,7 @@ class Runner {
     operators_.schedule();
     personas_.schedule();
     incidents_.schedule();
+    models_.schedule();
     if (plan_.options.members > 0) gatekeeper_.schedule();
     for (Time at = kCheckEvery; at < plan_.options.length; at += kCheckEvery) {
       scheduler_.at(at, [this] { look(looks_.below(cluster_.size())); });
@@ -88,6 +91,7 @@ class Runner {
     if (good()) converge();
     for (const NodeIndex node : operators_.forced_out()) on_loss(node);
     if (good()) check_removed();
+    if (good()) check_models();
     if (good()) persona_audit_.run();
     if (good()) check_incidents();
     if (good()) show_boards();
@@ -96,6 +100,7 @@ class Runner {
     if (good()) check_beliefs();
     if (good() && plan_.options.members > 0) inspect();
     if (good()) rest_from_moves();
+    if (good()) check_models();  // More events have expired by now.
     if (good()) check_cursors();
     if (good()) converge();  // Slack may have answered a node just now, which is then on its way.
     if (good()) check_all();
@@ -213,6 +218,10 @@ class Runner {
     const auto wait = [this](Duration time) { pass(time); };
     const auto failure = audit_incidents(incidents_, core(), wait, coverage_);
     if (failure) fail(failure->kind, failure->property, failure->detail);
+  }
+
+  void check_models() {
+    models_.audit(core(), [this](Duration time) { pass(time); });
   }
 
   // Every channel soon shows what its document says, in one message.
@@ -389,23 +398,12 @@ class Runner {
         shown = shown_in(cluster_.store(node));
       }
     }
-    if (first && good()) check_kept(*first);
+    if (first && good() && plan_.options.keep > 0us) {
+      archive_.check_kept(*first, cluster_, core(), nothing_lost());
+    }
     if (first && good()) {
       const StoreView known = archive_.with_forgotten(std::move(*first));
       oracle_.check_converged(scheduler_.now(), known, shown, rest);
-    }
-  }
-
-  // All that is above the horizon is there, and nothing of what is below it.
-  void check_kept(const StoreView& view) {
-    if (plan_.options.keep == 0us) return;
-    const auto lacks = archive_.lacking(view, horizon_of(cluster_.store(core().front())));
-    if (lacks && nothing_lost()) fail("safety", "nothing young is forgotten", *lacks);
-    for (const NodeIndex node : core()) {
-      const std::size_t hidden = hidden_rows(cluster_.store(node));
-      if (hidden == 0) continue;
-      fail("liveness", "what is forgotten is erased",
-           std::to_string(hidden) + " records are left on " + letter_of(node));
     }
   }
 
@@ -478,6 +476,7 @@ class Runner {
   PersonaWorkload personas_;
   PersonaAudit persona_audit_;
   IncidentWorkload incidents_;
+  ModelWorkload models_;
   Dice looks_;
   std::optional<DiagramWatch> watch_;
   Duration converged_after_{};

@@ -1,0 +1,64 @@
+// Plays a plan's model steps through the admin API, and checks results against the reference fold.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "simulation/core/failure.h"
+#include "simulation/incident/reference_facts.h"
+#include "simulation/run/operators.h"
+
+namespace simulation {
+
+class ModelWorkload {
+ public:
+  ModelWorkload(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Coverage& coverage,
+                Verdict& verdict, Operators& operators)
+      : plan_(plan),
+        cluster_(cluster),
+        scheduler_(scheduler),
+        coverage_(coverage),
+        verdict_(verdict),
+        operators_(operators) {}
+
+  void schedule();
+
+  // Requires that the healed `peers` soon give the same live result for every model, and that it
+  // equals the fold. `pass` runs the cluster for some time.
+  void audit(const std::vector<NodeIndex>& peers, const std::function<void(Duration)>& pass);
+
+ private:
+  // Differs after any change to a peer's replicated data, and after a restart.
+  struct Version {
+    std::uint64_t mind = 0;
+    crdt::StoreDigest digest;
+
+    bool operator==(const Version&) const = default;
+  };
+
+  void perform(const ModelStep& step, std::size_t attempt);
+  void note_success(const ModelStep& step);
+  void note_crash(NodeIndex node);
+  // Returns nothing if the node is down or its log is corrupt.
+  [[nodiscard]] std::optional<Version> version_of(NodeIndex node);
+  [[nodiscard]] std::optional<ReferenceFacts> facts_of(NodeIndex node);
+  void check(NodeIndex node, const ReferenceFacts& facts, const std::string& name,
+             const Operators::Answer& answer);
+  // Returns why the results cannot be compared yet, or an empty string after comparing them.
+  [[nodiscard]] std::string compare(const std::vector<NodeIndex>& peers,
+                                    const std::function<void(Duration)>& pass);
+  void fail(std::string kind, std::string property, std::string detail);
+
+  const Plan& plan_;
+  Cluster& cluster_;
+  Scheduler& scheduler_;
+  Coverage& coverage_;
+  Verdict& verdict_;
+  Operators& operators_;
+  std::map<std::string, std::vector<std::int64_t>> durations_;  // Of phases, by incident.
+};
+
+}  // namespace simulation

@@ -1,0 +1,114 @@
+// Read models under faults, and the checks that notice a wrong result.
+#include "simulation/run/model_workload.h"
+
+#include <gtest/gtest.h>
+
+#include "crdt/repository/keyspace.h"
+#include "node/state/export.h"
+#include "simulation/run/run.h"
+#include "slack/incident/model/events.h"
+#include "slack/incident/replay/rows.h"
+
+namespace simulation {
+namespace {
+
+TEST(ModelRun, EqualsTheFoldAfterAPartitionWithACrashAndRetries) {
+  const Plan plan = parse_plan(R"plan(
+options nodes=3 incidents=1 models=1 length_us=60000000
+0:05.000000 incident user=UI1 channel=CI1 to=a text=/ir declare Outage k1x sev 3
+0:10.000000 fault partition for=0:40.000000 nodes=c
+0:15.000000 incident user=UI2 channel=CI1 to=c text=/ir status identified
+0:20.000000 incident user=UI1 channel=CI1 to=a doubles=c@0:02.000000* text=/ir add job k3x <@UI2>
+0:25.000000 incident user=UI1 channel=CI1 to=a text=/ir resolve
+0:30.000000 model apply name=m1 to=c text={"events":"*","aggregate":"count"}
+0:31.000000 model apply name=m1 to=a text={"events":"phase.ended","aggregate":"max(duration)"}
+0:31.001000 fault crash for=0:10.000000 nodes=a
+0:32.000000 model show name=m1 to=a,b
+)plan")
+                        .value();
+  const Report report = run(plan, {});
+  ASSERT_EQ(report.failure.value_or(Failure{}).detail, "");
+  for (const Mark mark :
+       {Mark::kModelAppliedInPartition, Mark::kModelInConflict, Mark::kModelStepRetried,
+        Mark::kLiveResultChecked, Mark::kPhaseDurationRevised}) {
+    EXPECT_GT(report.coverage.count(mark), 0U) << name_of(mark);
+  }
+}
+
+// Two peers that hold one event, of an incident whose document has not arrived.
+class ModelChecks : public testing::Test {
+ protected:
+  ModelChecks() {
+    workload.schedule();
+    pass(3s);
+    const crdt::Record record = slack::incident::activity_record(
+        "channel/T1/C1", {.request = {1, 2}, .time = kRunBegins, .actor = "U1", .events = {{}}});
+    nlohmann::json body;
+    body["lines"].push_back(nlohmann::json::parse(node::to_line(record)));
+    operators.ask(0, {"POST", "/import", body},
+                  [](const auto& answer) { EXPECT_EQ(answer.status, 200) << answer.body; });
+    pass(50s);
+  }
+
+  void pass(Duration time) {
+    const Time until = scheduler.now() + time;
+    while (scheduler.step(until)) continue;
+  }
+
+  void erase_shares(NodeIndex node) {
+    const crdt::Bytes shares =
+        crdt::keyspace::local_rows("models").append(slack::incident::kShareRows);
+    node::Store& store = cluster.store(node);
+    for (const auto& [key, value] : rows_of(store)) {
+      if (!key.starts_with(shares)) continue;
+      store.begin().erase(key);
+      ASSERT_TRUE(store.commit());
+    }
+  }
+
+  std::string audit() {
+    workload.audit({0, 1}, [this](Duration time) { pass(time); });
+    return verdict.failure().value_or(Failure{}).property;
+  }
+
+  // The model is applied after a round has passed over the event.
+  Plan plan = parse_plan(R"(
+options nodes=2 models=1 length_us=70000000
+0:45.000000 model apply name=m1 to=a text={"events":"*","aggregate":"count"}
+1:00.000000 model show name=m1 to=b
+)")
+                  .value();
+  Scheduler scheduler;
+  Trace trace;
+  Coverage coverage;
+  Verdict verdict;
+  Cluster cluster{plan.options, scheduler, trace, coverage};
+  Gatekeeper gatekeeper{cluster, scheduler, coverage, verdict};
+  Operators operators{plan, cluster, scheduler, coverage, gatekeeper, {}};
+  ModelWorkload workload{plan, cluster, scheduler, coverage, verdict, operators};
+};
+
+TEST_F(ModelChecks, ABackFillCountsEventsThatArrivedBeforeTheirDocument) {
+  EXPECT_EQ(audit(), "");
+  EXPECT_GT(coverage.count(Mark::kLiveResultChecked), 0U);
+}
+
+TEST_F(ModelChecks, NoticeAWrongResultDuringTheRun) {
+  erase_shares(1);
+  pass(10s);
+  EXPECT_TRUE(verdict.failure().value_or(Failure{}).detail.starts_with(
+      R"(m1 on b has {"count":0}, but count is 1)"));
+}
+
+TEST_F(ModelChecks, NoticeAWrongResultOnOnePeerAfterHealing) {
+  erase_shares(1);
+  EXPECT_EQ(audit(), "a live result equals the fold of the store");
+}
+
+TEST_F(ModelChecks, NoticeAPeerThatNeverAnswers) {
+  cluster.pause(1, 1h);
+  EXPECT_EQ(audit(), "after healing every model is live");
+}
+
+}  // namespace
+}  // namespace simulation
