@@ -19,6 +19,22 @@ std::string_view incident_named_by(std::string_view key) {
   return key.starts_with(kChannelKeyPrefix) ? key.substr(kChannelKeyPrefix.size()) : "";
 }
 
+// Returns the first incident key after `after` that has a document or records, or "". Records can
+// arrive before their document, or outlive it when a disk is lost.
+crdt::Result<std::string> next_incident_key(FeatureContext& context, const std::string& after) {
+  const auto documents = context.document_keys(kChannelKeyPrefix, after, 1);
+  std::string next = documents.empty() ? "" : documents.front();
+  const auto read =
+      context.scan_records(kTimelineKind + std::string(kChannelKeyPrefix),
+                           kTimelineKind + after + '\1', [&](crdt::BytesView key, crdt::BytesView) {
+                             const std::string_view owner = timeline_document(key);
+                             if (next.empty() || owner < next) next = owner;
+                             return false;
+                           });
+  if (!read) return read.error();
+  return crdt::Result<std::string>{boost::system::in_place_value, std::move(next)};
+}
+
 }  // namespace
 
 Replayer::Replayer(FeatureContext& context) : context_(context) {
@@ -101,23 +117,24 @@ crdt::Result<Work> Replayer::step_fold() {
   return work;
 }
 
-Work Replayer::step_back_fill() {
+crdt::Result<Work> Replayer::step_back_fill() {
   if (counted_) {
     const auto keys = context_.document_keys(kChannelKeyPrefix, *counted_, kRowsPerStep);
     left_ += keys.size();
     counted_ = keys.size() == kRowsPerStep ? std::optional(keys.back()) : std::nullopt;
     return static_cast<Work>(keys.size());
   }
-  const auto next = context_.document_keys(kChannelKeyPrefix, state_.back_filled, 1);
-  if (next.empty()) {
+  const auto next = next_incident_key(context_, state_.back_filled);
+  if (!next) return next.error();
+  if (next->empty()) {
     for (auto& [name, build] : state_.builds) build.complete = true;
     covered_.reset();  // The back-fill may have queued incidents.
     start_round();
     save();
-  } else if (const auto id = ChannelId::from_key(next.front())) {
+  } else if (const auto id = ChannelId::from_key(*next)) {
     fold_.emplace(catalog_, *id);
   } else {
-    state_.back_filled = next.front();
+    state_.back_filled = *next;
   }
   return 1;
 }

@@ -53,7 +53,7 @@ class Replayer {
   void restart_back_fill();
   void save();
   [[nodiscard]] crdt::Result<Work> step_fold();
-  [[nodiscard]] Work step_back_fill();
+  [[nodiscard]] crdt::Result<Work> step_back_fill();
   [[nodiscard]] crdt::Result<Work> step_round();
   [[nodiscard]] crdt::Result<Work> queue_changed();
   [[nodiscard]] Work queue_expired();
