@@ -5,6 +5,7 @@
 
 #include "node/admin/apply_plan.h"
 #include "node/admin/config_key.h"
+#include "node/admin/parameters.h"
 #include "slack/text/json_file.h"
 #include "slack/text/json_reader.h"
 
@@ -30,14 +31,9 @@ crdt::Result<StoredSettings> read_stored_settings(crdt::Repository& repository) 
 }
 
 crdt::Result<void> check_apply_query(const slack::Form& query) {
-  std::size_t known = 0;
-  for (const char* name : {"dry_run", "prune", "user", "file", "message", "wait", "timeout"}) {
-    known += query.has(name) ? 1 : 0;
-  }
-  // A mistyped dry_run must not apply the file.
-  if (known < query.size()) {
-    return crdt::Error("the parameters are dry_run, prune, user, file, message, wait and timeout");
-  }
+  auto known =
+      check_parameters(query, {"dry_run", "prune", "user", "file", "message", "wait", "timeout"});
+  if (!known) return known;
   for (const std::string flag : {"dry_run", "prune"}) {
     if (query.has(flag) && query.at(flag) != "true" && query.at(flag) != "false") {
       return crdt::Error(flag + " must be true or false");
@@ -69,7 +65,8 @@ nlohmann::json describe_plan(const ApplyPlan& plan, bool dry_run) {
                        {"action", action},
                        {"differences", differences(change)}});
   }
-  return {{"dry_run", dry_run}, {"changes", changes}, {"kept", plan.kept}};
+  return {
+      {"dry_run", dry_run}, {"changes", changes}, {"kept", plan.kept}, {"warnings", plan.warnings}};
 }
 
 crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest& request,

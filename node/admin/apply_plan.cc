@@ -1,11 +1,13 @@
 #include "node/admin/apply_plan.h"
 
+#include <algorithm>
 #include <set>
 
 #include "node/admin/config_key.h"
 #include "slack/incident/fold/definition.h"
 #include "slack/incident/settings/store.h"
 #include "slack/incident/settings/value_reader.h"
+#include "slack/text/ascii.h"
 #include "slack/text/json_reader.h"
 
 namespace node {
@@ -67,6 +69,27 @@ crdt::Result<void> plan_section(const NamedSection& section, const nlohmann::jso
                      ", and the limit is " + std::to_string(section.count_max));
 }
 
+// Old incidents can have a severity that is no longer configured, so this is not an error.
+void warn_of_unknown_severities(const nlohmann::json& file, const StoredSettings& stored,
+                                ApplyPlan& plan) {
+  namespace incident = slack::incident;
+  const auto current = stored.find(std::string(incident::kSettingsKey));
+  const auto settings = incident::parse_settings(slack::json_text(
+      file.value("settings", current == stored.end() ? nlohmann::json() : current->second.value)));
+  for (const auto& item : slack::child(file, "models").items()) {
+    auto model = incident::parse_model(item.key(), slack::json_text(item.value()));
+    if (!model || !settings) continue;
+    for (const std::string& value : model->filter[incident::Dimension::kSeverity]) {
+      const auto is_named = [&](const incident::Severity& severity) {
+        return severity.name == value || slack::to_lower(severity.label) == value;
+      };
+      if (value.empty() || std::ranges::any_of(settings->severities, is_named)) continue;
+      plan.warnings.push_back("$.models." + item.key() + ".filter.severity: \"" + value +
+                              "\" is not a configured severity");
+    }
+  }
+}
+
 void add_differences(const std::string& path, const nlohmann::json& before,
                      const nlohmann::json& after, nlohmann::json& out) {
   if (!before.is_object() || !after.is_object()) {
@@ -108,6 +131,7 @@ crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file, const StoredSetti
         plan_key(std::string(slack::incident::kSettingsKey), "$.settings", *settings, stored, plan);
     if (!planned) return planned.error();
   }
+  warn_of_unknown_severities(file, stored, plan);
   return plan;
 }
 

@@ -32,6 +32,7 @@ struct PlannedChange {
 struct ApplyPlan {
   std::vector<PlannedChange> changes;
   std::vector<std::string> kept;  // The paths of what the cluster has and a section does not list.
+  std::vector<std::string> warnings;
 };
 
 // Returns the changes, or an error that starts with the JSON path of an invalid value. With

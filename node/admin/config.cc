@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "node/admin/parameters.h"
 #include "slack/text/exact_json.h"
 
 namespace node {
@@ -123,6 +124,8 @@ void serve_config_put(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_config_delete(AdminContext& context, const AdminRequest& request) {
+  const auto known = check_parameters(request.query, {"if_version", "wait", "timeout"});
+  if (!known) return refuse(context, request, 400, known.error().message);
   change_config(context, request, std::nullopt);
 }
 

@@ -1,6 +1,7 @@
 #include "node/admin/config_watch.h"
 
 #include "node/admin/config_key.h"
+#include "node/admin/parameters.h"
 #include "node/admin/streams.h"
 #include "slack/text/exact_json.h"
 
@@ -35,9 +36,8 @@ crdt::Result<std::vector<FeedMessage>> read_config_change(FeedSource& source,
 }  // namespace
 
 void serve_watch(AdminContext& context, const AdminRequest& request) {
-  if (request.query.size() > (request.query.has("prefix") ? 1U : 0U)) {
-    return refuse(context, request, 400, "the only parameter of /watch is \"prefix\"");
-  }
+  const auto known = check_parameters(request.query, {"prefix"});
+  if (!known) return refuse(context, request, 400, known.error().message);
   const std::string_view prefix = request.query.at("prefix");
   if (const auto valid = check_config_prefix(prefix); !valid) {
     return refuse(context, request, 400, valid.error().message);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "crdt/base/number_in.h"
+#include "node/admin/parameters.h"
 #include "node/admin/streams.h"
 #include "node/feed/event_json.h"
 #include "slack/feature/timeline_key.h"
@@ -26,16 +27,9 @@ crdt::Result<std::set<incident::EventType>> parse_event_types(std::string_view l
   for (std::size_t at = 0; at <= list.size();) {
     const std::string_view word = list.substr(at, list.find(',', at) - at);
     at += word.size() + 1;
-    bool known = false;
-    for (int i = 0; i <= static_cast<int>(incident::EventType::kConflictSettled); ++i) {
-      const auto type = static_cast<incident::EventType>(i);
-      const bool in_group =
-          word.ends_with('*') && name_of(type).starts_with(word.substr(0, word.size() - 1));
-      if (!in_group && name_of(type) != word) continue;
-      types.insert(type);
-      known = true;
-    }
-    if (!known) {
+    const auto matching = incident::event_types_matching(word);
+    types.insert(matching.begin(), matching.end());
+    if (matching.empty()) {
       return crdt::Error("there is no event type \"" + std::string(word) +
                          "\"; write one such as task.added, or a group such as incident.*");
     }
@@ -72,11 +66,9 @@ crdt::Result<std::vector<FeedMessage>> read_incident_events(crdt::Repository& re
   const auto activity = read_activity(repository, key);
   if (!activity) return activity.error();
   if (!*activity) return messages;
-  const std::string_view name =
-      slack::timeline_document(key).substr(incident::kChannelKeyPrefix.size());
   for (std::size_t i = 0; i < (*activity)->events.size(); ++i) {
     if (!filter.types.empty() && !filter.types.contains((*activity)->events[i].type)) continue;
-    messages.push_back({kIncidentMessage, event_json(name, **activity, i)});
+    messages.push_back({kIncidentMessage, event_json(key, **activity, i)});
   }
   return messages;
 }
@@ -111,14 +103,8 @@ crdt::Result<Feed> incident_feed(const slack::Form& query) {
 }  // namespace
 
 void serve_events(AdminContext& context, const AdminRequest& request) {
-  std::size_t known = 0;
-  for (const char* name : {"type", "incident", "since", "follow"}) {
-    known += request.query.has(name) ? 1 : 0;
-  }
-  if (known < request.query.size()) {
-    return refuse(context, request, 400,
-                  "the parameters of /events are type, incident, since and follow");
-  }
+  const auto known = check_parameters(request.query, {"type", "incident", "since", "follow"});
+  if (!known) return refuse(context, request, 400, known.error().message);
   const std::string_view follow = request.query.has("follow") ? request.query.at("follow") : "true";
   if (follow != "true" && follow != "false") {
     return refuse(context, request, 400, "\"follow\" is true or false");

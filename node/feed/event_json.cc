@@ -1,13 +1,31 @@
 #include "node/feed/event_json.h"
 
+#include "slack/feature/timeline_key.h"
+#include "slack/incident/model/channel_key.h"
 #include "slack/text/calendar.h"
 #include "slack/text/json_writer.h"
 
 namespace node {
 
-std::string event_json(std::string_view incident, const slack::incident::Activity& activity,
+namespace {
+
+// Sorts the records of one request as slack::incident::ActivityOrder prefers them.
+std::string request_version(crdt::BytesView key, const slack::incident::Activity& activity) {
+  const auto four_bytes = [](std::uint64_t number) { return crdt::big_endian(number).substr(4); };
+  const crdt::Bytes rank =
+      four_bytes(activity.order.second) + four_bytes(activity.order.clock) +
+      four_bytes(static_cast<std::uint64_t>(slack::incident::unix_seconds(activity.time))) +
+      crdt::Bytes(key.substr(key.size() - 8));
+  return crdt::to_hex(activity.command ? crdt::Bytes(rank.size(), '\xff') : rank);
+}
+
+}  // namespace
+
+std::string event_json(crdt::BytesView key, const slack::incident::Activity& activity,
                        std::size_t index) {
   const slack::incident::Event& event = activity.events.at(index);
+  const std::string_view incident =
+      slack::timeline_document(key).substr(slack::incident::kChannelKeyPrefix.size());
   const std::string request = to_string(activity.request);
   std::string out;
   slack::JsonWriter json(out);
@@ -27,7 +45,8 @@ std::string event_json(std::string_view incident, const slack::incident::Activit
   } else {
     json.key("actor").begin_object().field("id", activity.actor).end_object();
   }
-  json.field("request", request).key("order").begin_array();
+  json.field("request", request).field("version", request_version(key, activity));
+  json.key("order").begin_array();
   json.raw(std::to_string(activity.order.second)).raw(std::to_string(activity.order.clock));
   json.string(request).raw(std::to_string(index)).end_array();
   field_or_null("task", event.task);

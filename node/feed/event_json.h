@@ -9,9 +9,9 @@
 
 namespace node {
 
-// Returns one line for `activity.events[index]`. `incident` is a ChannelId's name. Unlike the
+// Returns one line for `activity.events[index]`. `key` is that of the activity's record. Unlike the
 // postmortem, it looks up no names, so the text depends only on the arguments.
-[[nodiscard]] std::string event_json(std::string_view incident,
-                                     const slack::incident::Activity& activity, std::size_t index);
+[[nodiscard]] std::string event_json(crdt::BytesView key, const slack::incident::Activity& activity,
+                                     std::size_t index);
 
 }  // namespace node

@@ -56,7 +56,8 @@ int print_events(const EventsOptions& options) {
   if (!target) return failed(target.error(), kUnusable);
   RecentIds printed(kEventIdsRemembered);
   const auto on_message = [&](std::string_view name, const nlohmann::json& event) {
-    if (name != kIncidentMessage || !printed.insert(slack::string_at(event, "id"))) return;
+    if (name != kIncidentMessage) return;
+    if (!printed.insert(slack::string_at(event, "id") + slack::string_at(event, "version"))) return;
     if (!options.json) return print_event_line(event);
     std::cout << slack::exact_json_text(event) << '\n';
   };

@@ -79,6 +79,9 @@ void print_plan(const nlohmann::json& plan) {
   for (const nlohmann::json& path : plan["kept"]) {
     std::cout << "  " << shown_path(path) << " is not in the file and stays; --prune deletes it\n";
   }
+  for (const nlohmann::json& warning : plan["warnings"]) {
+    std::cerr << "Warning: " << escape_control(warning.get<std::string>()) << "\n";
+  }
   const std::size_t count = plan["changes"].size();
   if (count == 0) {
     std::cout << "No changes. The cluster already has everything in the file.\n";

@@ -49,32 +49,45 @@ std::vector<ValueReader> one_or_many(const ValueReader& value, std::size_t count
 
 std::string word_in(const ValueReader& value) { return to_lower(value.text(1, 100)); }
 
-Names all_fact_types() {
-  Names types{std::string(kAcknowledged), std::string(kPhaseEnded)};
-  for (int type = 0; type <= static_cast<int>(EventType::kConflictSettled); ++type) {
-    types.emplace(name_of(static_cast<EventType>(type)));
-  }
+// Patterns match only recorded events, so that "*" counts each event once.
+Names fact_types_matching(std::string_view pattern) {
+  Names types;
+  if (pattern == kAcknowledged || pattern == kPhaseEnded) types.emplace(pattern);
+  for (const EventType type : event_types_matching(pattern)) types.emplace(name_of(type));
   return types;
 }
 
-// Patterns match only recorded events, so that "*" counts each event once.
 void read_event_types(const ValueReader& item, Names& events) {
-  static const Names kTypes = all_fact_types();
   const std::string word = word_in(item);
-  const std::string_view prefix = std::string_view(word).substr(0, word.size() - 1);
-  bool matched = false;
-  for (const std::string& type : kTypes) {
-    if (word.ends_with('*') ? type.starts_with(prefix) && event_type_named(type) : type == word) {
-      events.insert(type);
-      matched = true;
-    }
-  }
-  if (matched) return;
-  Names family = kTypes;
+  Names types = fact_types_matching(word);
+  if (!types.empty()) return events.merge(types);
+  Names all = fact_types_matching("*");
+  all.insert({std::string(kAcknowledged), std::string(kPhaseEnded)});
+  Names family = all;
   const std::string start = word.substr(0, word.find_first_of("._ "));
   std::erase_if(family, [&](const std::string& type) { return !type.starts_with(start); });
   item.fail("unknown event type \"" + word + "\"; use " +
-            comma_list(family.empty() ? kTypes : family));
+            comma_list(family.empty() ? all : family));
+}
+
+// Refuses a value that the field can never have.
+std::string read_filter_value(const ValueReader& item, Dimension dimension, const Model& model) {
+  std::string value = to_lower(item.text(0, 100));
+  if (value.empty()) return value;
+  if (dimension == Dimension::kPhase) std::ignore = read_choice<int>(item, value, kPhases);
+  if (dimension == Dimension::kPerson || dimension == Dimension::kActor) {
+    std::ignore = item.id("UWS", "a user's id, such as U012AB3CD");
+  }
+  if (dimension == Dimension::kWorkspace) {
+    std::ignore = item.id("TE", "a workspace's id, such as T012AB3CD");
+  }
+  if (dimension == Dimension::kIncident && !ChannelId::from_name(value)) {
+    item.fail("expected a workspace and a channel, such as T012AB3CD/C061EG9T2");
+  }
+  if (dimension == Dimension::kType && !model.events.contains(value)) {
+    item.fail("this type is not among the model's events");
+  }
+  return value;
 }
 
 void check_measure(const ValueReader& item, Measure measure, const Names& events) {
@@ -133,9 +146,9 @@ void read_model_filter(const ValueReader& filter, Model& model) {
       (member.key() == "since" ? model.since : model.until) = date;
       continue;
     }
-    Names& allowed = model.filter[read_choice<Dimension>(value, member.key(), kDimensionNames)];
+    const auto dimension = read_choice<Dimension>(value, member.key(), kDimensionNames);
     for (const ValueReader& item : one_or_many(value, 1, kModelListMax)) {
-      allowed.insert(to_lower(item.text(0, 100)));
+      model.filter[dimension].insert(read_filter_value(item, dimension, model));
     }
   }
   if (model.since && model.until && *model.until < *model.since) {

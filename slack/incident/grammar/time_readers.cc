@@ -100,6 +100,24 @@ std::string take_day_and_zone(std::string_view text, ShowPast& show) {
   return rest;
 }
 
+// Whether all words could belong to a time. "at 14:05 restart the database" is a task.
+bool is_about_time(Tokens tokens) {
+  constexpr std::string_view kTimeWords =
+      "a an at on of the in this last about around ago am pm noon midnight morning afternoon "
+      "evening night today yesterday tomorrow local time my o'clock s sec secs second seconds min "
+      "mins minute minutes hour hours day days week weeks month months monday tuesday wednesday "
+      "thursday friday saturday sunday mon tue wed thu fri sat sun january february march april "
+      "may "
+      "june july august september october november december jan feb mar apr jun jul aug sep oct "
+      "nov "
+      "dec utc gmt et est edt ct cst cdt mt mst mdt pt pst pdt bst cet cest eet eest ist jst kst "
+      "sgt aest aedt eastern central pacific";
+  return std::ranges::all_of(tokens, [&](const Token& token) {
+    const bool has_digit = token.kind == Kind::kWord && std::ranges::any_of(token.key, is_digit);
+    return has_digit || token.kind == Kind::kColon || is_padding(token) || is(token, kTimeWords);
+  });
+}
+
 }  // namespace
 
 Match read_duration(const Call& call) {
@@ -120,10 +138,11 @@ Match read_duration(const Call& call) {
 }
 
 Match read_period(const Call& call) {
-  const auto text = joined_amount(call.arguments, "for of the last past");
+  const auto text = joined_amount(call.arguments, "for of the this last past");
   if (!text) return std::nullopt;
   if (text->empty()) return Reading{ShowStats{}};
   if (has_word("all alltime all-time", *text)) return Reading{ShowStats{std::chrono::days(0)}};
+  if (*text == "today") return Reading{ShowStats{std::chrono::days(1)}};
   // "24h" is one day, "30" is days, and "month" is one month. "6m" is not clear.
   const auto minutes = text->ends_with('m') ? std::nullopt : parse_amount(*text, kMinutesPerUnit);
   std::int64_t days = minutes ? (*minutes + 24 * 60 - 1) / (24 * 60) : -1;
@@ -131,9 +150,10 @@ Match read_period(const Call& call) {
     if (days < 0) days = parse_amount(amount, kDaysPerUnit).value_or(-1);
   }
   if (days > 0 && days <= kLookBackMax.count()) return Reading{ShowStats{std::chrono::days(days)}};
-  if (call.arguments.size() > 1 || !is_digit(text->front())) return std::nullopt;
-  return ask("For which period? Give one such as `7d`, `12w`, `6mo`, `1y` or `all`.",
-             {ShowStats{}});
+  // "stats job is stuck" is a task.
+  if (skip(call.arguments, "for of by per since").size() > 1) return std::nullopt;
+  return ask_or_add(call.input, {ShowStats{}},
+                    "For which period? Give one such as `7d`, `12w`, `6mo`, `1y` or `all`.");
 }
 
 Match read_moment(const Call& call) {
@@ -143,18 +163,17 @@ Match read_moment(const Call& call) {
   const std::string rest = take_day_and_zone(to_lower(text_of(call.arguments)), show);
   if (rest.ends_with("ago") && show == ShowPast{}) {
     show.ago = parse_duration(std::string_view(rest).substr(0, rest.size() - 3));
-    return show.ago && *show.ago <= kLookBackMax ? Match(Reading{show}) : std::nullopt;
+    if (show.ago && *show.ago <= kLookBackMax) return Reading{show};
+    show.ago.reset();
   }
-  show.clock = parse_typed_clock(rest == "noon" ? "12:00" : rest);
+  show.clock = parse_typed_clock(rest == "noon" ? "12:00" : rest == "midnight" ? "0:00" : rest);
   if (show.clock) return Reading{show};
   if (rest.empty()) return ask(std::string(how), {ShowTimeline{}});
-  // "at 14:05 restart the database" is a task.
-  const bool time_like =
-      is_digit(rest.front()) && rest.find_first_not_of("0123456789:.-+/apm") == std::string::npos;
-  if (!time_like) return std::nullopt;
+  if (!is_about_time(call.arguments)) return std::nullopt;
   show.clock = parse_typed_clock(rest + ":00");
-  return ask_or_add(call.input, show.clock ? Commands{show} : Commands{},
-                    in_quotes(text_of(call.arguments)) + " is not a time. " + std::string(how));
+  return ask_or_add(
+      call.input, show.clock ? Commands{show} : Commands{},
+      in_quotes(text_of(call.arguments)) + " is not a time that I can read. " + std::string(how));
 }
 
 }  // namespace slack::incident::grammar

@@ -81,6 +81,18 @@ std::optional<EventType> event_type_named(std::string_view name) {
   return static_cast<EventType>(info - kEventInfo.begin());
 }
 
+std::vector<EventType> event_types_matching(std::string_view pattern) {
+  const std::string_view prefix = pattern.substr(0, pattern.size() - 1);
+  std::vector<EventType> types;
+  for (std::size_t i = 0; i < kEventInfo.size(); ++i) {
+    const std::string_view name = kEventInfo[i].name;
+    if (pattern.ends_with('*') ? name.starts_with(prefix) : name == pattern) {
+      types.push_back(static_cast<EventType>(i));
+    }
+  }
+  return types;
+}
+
 std::optional<FieldId> Event::field() const {
   const auto kind = kEventInfo[static_cast<std::size_t>(type)].field;
   return kind ? std::optional(FieldId{*kind, task, subject}) : std::nullopt;

@@ -17,12 +17,15 @@ constexpr std::string_view kFoldVersion = "1";
 
 // Lets a filter name a severity by its label. Returns the names that the filter then has.
 std::string resolve_severity_labels(Model& model, const Settings& settings) {
-  const auto filter = model.filter.find(Dimension::kSeverity);
-  if (filter == model.filter.end()) return {};
-  for (const Severity& severity : settings.severities) {
-    if (filter->second.contains(to_lower(severity.label))) filter->second.insert(severity.name);
+  std::string names;
+  for (auto& [dimension, values] : model.filter) {
+    if (dimension != Dimension::kSeverity && dimension != Dimension::kValue) continue;
+    for (const Severity& severity : settings.severities) {
+      if (values.contains(to_lower(severity.label))) values.insert(severity.name);
+    }
+    names += json_text(values);
   }
-  return json_text(filter->second);
+  return names;
 }
 
 // Returns the text that the fingerprint covers.

@@ -9,7 +9,8 @@
 namespace slack::incident {
 namespace {
 
-constexpr Work kWorkPerSlice = 1'500;  // About 2 ms.
+// About 1 ms, which leaves half of each kSlicePause to requests.
+constexpr Work kWorkPerSlice = 800;
 constexpr Work kSharesPerStep = 256;
 // A failed read restarts the replica. This keeps that from being a busy loop.
 constexpr std::chrono::seconds kFirstSliceAfter{2};

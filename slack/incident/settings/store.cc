@@ -29,7 +29,8 @@ const Settings& SettingsCache::get(FeatureContext& context) {
 std::vector<Playbook> read_playbooks(FeatureContext& context) {
   const std::string prefix = "config/" + std::string(kPlaybookKeyPrefix);
   std::vector<Playbook> playbooks;
-  for (const std::string& key : context.document_keys(prefix, {}, kPlaybooksMax)) {
+  for (const std::string& key : context.document_keys(prefix, {}, SIZE_MAX)) {
+    if (playbooks.size() == kPlaybooksMax) break;  // Deleted ones keep their keys and do not count.
     const auto document = context.copy_of(key);
     if (!document) continue;
     auto playbook = parse_playbook(key.substr(prefix.size()), config_value(*document));

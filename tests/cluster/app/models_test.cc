@@ -76,6 +76,10 @@ TEST_F(ModelCommands, ApplyChangesOnlyWhatAValidFileNames) {
               HasSubstr("$.models.other: the key appears twice"));
   EXPECT_THAT(apply("{\"models\": {\n" + other + ",\n}}", {}, 2), HasSubstr("line 3, column 1"));
   EXPECT_THAT(apply(R"({"version": 2})", {}, 2), HasSubstr("$.version"));
+  EXPECT_THAT(apply(R"({"models": {"m": {"events": "*", "filter": {"severity": ["SEV1", "SEV9"]},
+                                         "aggregate": "count"}}})",
+                    {"--dry-run"}),
+              AllOf(HasSubstr("\"sev9\" is not a configured"), Not(HasSubstr("\"sev1\" is"))));
   std::string many = added;
   for (int i = 0; i < 32; ++i) many += ",\"m" + std::to_string(i) + other.substr(6);
   EXPECT_THAT(apply("{\"models\": {" + many + "}}", {}, 2), HasSubstr("the limit is 32"));

@@ -83,6 +83,7 @@ TEST_F(AdminConfig, NumbersKeepTheirSpelling) {
 TEST_F(AdminConfig, ADeletedKeyIsAbsentEverywhereAndCanBeCreatedAgain) {
   EXPECT_THAT(erase(0, "k").body, HasSubstr("nobody has set it"));
   const std::string version = json::parse(put(0, "k", {{"value", 1}}).body)["version"];
+  EXPECT_EQ(erase(0, "k?if-version=stale").status, 400);
   EXPECT_EQ(erase(0, "k?if_version=stale").status, 409);
   EXPECT_EQ(erase(0, "k", R"({"if_version":""})").status, 409);
   EXPECT_EQ(erase(0, "k?if_version=a", R"({"if_version":"a"})").status, 400);

@@ -91,6 +91,18 @@ TEST_F(IncidentEvents, EachRequestAppearsOnceWhateverRecordsItLeft) {
   EXPECT_EQ(events[2]["id"], "T1/C1/00000000000000020000000000000001/1");
 }
 
+TEST_F(IncidentEvents, TheLowestVersionOfARequestIsTheOneThatCounts) {
+  std::map<std::string, json> seen;  // What each version added, as a reader collects them.
+  for (const crdt::Record& record : {entry(2), activity(2, 9, "retry"), activity(2, 3, "first")}) {
+    store({{record}});
+    const json event = replay(0).at(0);
+    seen[event["version"]] = event["new"];
+  }
+  ASSERT_EQ(seen.size(), 3U);
+  EXPECT_EQ(seen.begin()->second, "first");
+  EXPECT_EQ(seen.rbegin()->second, "old");
+}
+
 TEST_F(IncidentEvents, FiltersAndNeverShowsWhatWasForgotten) {
   cluster.type(0, "add secret");
   cluster.pass(std::chrono::seconds(2));
@@ -132,7 +144,7 @@ TEST_F(IncidentEvents, RefusesReadersAndBadInput) {
                                           {"since=today", "Unix seconds"},
                                           {"incident=C1", "workspace and channel"},
                                           {"follow=1", "true or false"},
-                                          {"types=task.added", "parameters of /events"}}) {
+                                          {"types=task.added", "this route takes type"}}) {
     const node::HttpReply reply = StreamProbe(cluster, 0, "/events?" + query).reply();
     EXPECT_EQ(reply.status, 400) << query;
     EXPECT_THAT(reply.body, HasSubstr(cause));

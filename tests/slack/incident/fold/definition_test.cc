@@ -38,6 +38,10 @@ TEST(ModelDefinition, NamesThePathOfEachMistake) {
       {R"("group_by": ["day", "week", "hour", "task", "type"])", "$.group_by: expected an array"},
       {R"("groupby": "day")", "$.groupby: unknown key"},
       {R"("filter": {"sev": 1})", "$.filter.sev: \"sev\" is not one of"},
+      {R"("filter": {"phase": "monitorng"})", "$.filter.phase: \"monitorng\" is not one of"},
+      {R"("filter": {"person": ["U1", "@ann"]})", "$.filter.person[1]: expected a user's id"},
+      {R"("filter": {"incident": "#ops"})", "$.filter.incident: expected a workspace and"},
+      {R"("filter": {"type": "note.added"})", "$.filter.type: this type is not among"},
       {R"("filter": {"since": "01/02/2026"})", "$.filter.since: expected a date"},
       {R"("filter": {"since": "2026-02-02", "until": "2026-02-01"})", "$.filter.until: this date"},
       {R"("utc_offset": "Europe/Berlin")", "$.utc_offset: expected an offset"}};

@@ -1,0 +1,23 @@
+// Refuses unknown query parameters, so that a mistyped condition or flag is not silently ignored.
+#pragma once
+
+#include <algorithm>
+#include <initializer_list>
+#include <string>
+#include <string_view>
+
+#include "crdt/base/result.h"
+#include "slack/text/form.h"
+
+namespace node {
+
+[[nodiscard]] inline crdt::Result<void> check_parameters(
+    const slack::Form& query, std::initializer_list<std::string_view> names) {
+  const auto known = std::ranges::count_if(names, [&](auto name) { return query.has(name); });
+  if (static_cast<std::size_t>(known) == query.size()) return {};
+  std::string list;
+  for (const std::string_view name : names) list.append(list.empty() ? "" : ", ").append(name);
+  return crdt::Error("unknown parameter; this route takes " + list);
+}
+
+}  // namespace node
