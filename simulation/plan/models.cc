@@ -31,7 +31,7 @@ constexpr std::string_view kDefinitionParts = R"json({
   "distinct": ["task", "person", "incident", "value"],
   "functions": ["sum", "min", "max", "mean", "median", "p0", "p90", "p100"],
   "filters": [{"severity": ["SEV1", "3", ""]}, {"phase": ["Investigating", ""]},
-              {"person": ["U1", "u2", "UI1", "ui2"]}, {"since": "2026-09-22"},
+              {"person": ["U1", "U2", "UI1", "UI2"]}, {"since": "2026-09-22"},
               {"until": "2026-09-21", "value": ["", "done", "monitoring"]}],
   "offsets": ["+09:45", "+09:45", "-03:15"]
 })json";
