@@ -16,7 +16,8 @@
 namespace simulation {
 namespace {
 
-constexpr Duration kConfiguredAt = 1s;      // The peers are linked by then.
+// The peers are linked after a second. The second attempt covers a fault during the first.
+constexpr Duration kConfiguredAt[] = {1s, 45s};
 constexpr Duration kRetryPauseMax = 1min;   // Shorter than Slack's last pause, to end runs sooner.
 constexpr std::uint64_t kPrivateEvery = 3;  // The second channel is private, and every third after.
 
@@ -95,7 +96,7 @@ void IncidentWorkload::schedule() {
   cluster_.api().observe_sending([this](NodeIndex from, const node::ApiCall& call, bool refused) {
     note_call(from, call, refused);
   });
-  scheduler_.at(kConfiguredAt, [this] { configure(cluster_.balance(0)); });
+  for (const Time at : kConfiguredAt) scheduler_.at(at, [this] { configure(cluster_.balance(0)); });
   for (const Command& step : plan_.incidents) {
     scheduler_.at(step.at, [this, &step] { perform(step); });
   }
