@@ -36,10 +36,7 @@ std::string event_json(crdt::BytesView key, const slack::incident::Activity& act
   json.begin_object().field("id",
                             std::string(incident) + '/' + request + '/' + std::to_string(index));
   json.field("incident", incident).field("type", name_of(event.type));
-  const std::chrono::sys_seconds time{
-      std::chrono::seconds(slack::incident::unix_seconds(activity.time))};
-  const auto day = std::chrono::floor<std::chrono::days>(time);
-  json.field("time", slack::date_text(day) + 'T' + slack::clock_text(time - day) + 'Z');
+  json.field("time", slack::timestamp_text(activity.time));
   if (activity.actor.empty()) {
     json.key("actor").raw("null");
   } else {

@@ -22,6 +22,12 @@ std::string clock_text(std::chrono::seconds since_midnight) {
          two_digits(second % 60);
 }
 
+std::string timestamp_text(crdt::WallTime time) {
+  const auto seconds = std::chrono::floor<std::chrono::seconds>(time.time_since_epoch());
+  const auto days = std::chrono::floor<std::chrono::days>(seconds);
+  return date_text(std::chrono::sys_days(days)) + 'T' + clock_text(seconds - days) + 'Z';
+}
+
 std::optional<std::chrono::sys_days> parse_date(std::string_view text) {
   if (text.size() != 10 || text[4] != '-' || text[7] != '-') return std::nullopt;
   const auto year = crdt::number_in<std::uint16_t>(text.substr(0, 4));

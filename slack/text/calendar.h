@@ -6,12 +6,16 @@
 #include <string>
 #include <string_view>
 
+#include "crdt/base/instant.h"
+
 namespace slack {
 
 // "2026-03-01".
 [[nodiscard]] std::string date_text(std::chrono::sys_days day);
 // "14:05:09". REQUIRES less than a day.
 [[nodiscard]] std::string clock_text(std::chrono::seconds since_midnight);
+// "2026-03-01T14:05:09Z".
+[[nodiscard]] std::string timestamp_text(crdt::WallTime time);
 
 // Parses "2026-03-01". Accepts the years 1970 to 9999.
 [[nodiscard]] std::optional<std::chrono::sys_days> parse_date(std::string_view text);

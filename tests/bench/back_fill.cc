@@ -1,14 +1,9 @@
 // Read models: back-fill of a model over a long history, while commands arrive
 //
-// The command handler writes ten months of incidents into one peer's store, and the other two peers
+// The command handler writes 300 days of incidents into one peer's store, and the other two peers
 // copy them. A model is then applied, so all three peers back-fill it at once, while they serve the
 // commands of the acknowledgement benchmark.
-#include <atomic>
-
 #include "node/cli/bench/load/system.h"
-#include "node/disk/journal_file.h"
-#include "node/disk/lmdb_store.h"
-#include "node/engine/write_behind.h"
 #include "node/os/clock.h"
 #include "node/state/records.h"
 #include "slack/incident/handler.h"
@@ -16,6 +11,7 @@
 #include "tests/bench/arguments.h"
 #include "tests/bench/command_mix.h"
 #include "tests/bench/stopwatch.h"
+#include "tests/bench/store_writer.h"
 
 namespace {
 
@@ -25,7 +21,6 @@ constexpr double kBackFillCommandTargetMs = 50;
 constexpr std::size_t kBackFillCommandsPerSecond = 500;
 constexpr std::chrono::days kHistoryLength{300};
 constexpr std::size_t kHistoryPeople = 200;
-constexpr std::size_t kEventsPerCommit = 10'000;
 
 constexpr const char* kBackFillFile = R"json({"models": {"work": {
     "events": "*", "group_by": ["week", "severity", "type"],
@@ -50,51 +45,37 @@ std::vector<std::string> history_script(std::size_t incident, std::size_t events
 }
 
 // Returns the number of events that the command has added.
-std::size_t store_command(crdt::Repository& repository, slack::SlashCommand command) {
+std::size_t store_command(bench::StoreWriter& store, slack::SlashCommand command) {
+  crdt::Repository& repository = store.repository();
   const std::string key = slack::document_key(command);
   command.id = crdt::request_id_of({key, std::to_string(repository.head())});
   const slack::HandlerResult result = slack::handle(
       command, *repository.document(key).value(),
       {.now = command.signed_at, .self = repository.run(), .event = repository.head() + 1});
   const auto activity = slack::incident::decode_activity(result.activity).value();
-  repository
-      .apply({{{key, result.delta.value()}},
-              {slack::incident::activity_record(key, activity),
-               node::timeline_record(key, command.signed_at, command.id, result.entry)}})
-      .value();
+  store.apply({{{key, result.delta.value()}},
+               {slack::incident::activity_record(key, activity),
+                node::timeline_record(key, command.signed_at, command.id, result.entry)}});
   return activity.events.size();
 }
 
 // REQUIRES that the peer is stopped. Returns the number of events.
-std::size_t write_history(const std::string& dir, std::size_t events, std::size_t per_incident) {
-  const auto lmdb = node::LmdbStore::open({.dir = dir, .cluster = "test", .node = "a"}).value();
-  node::JournalFile journal(dir);
-  node::WriteBehind store(*lmdb, journal, {});
-  store.open().value();
-  crdt::Repository repository({}, node::origin_of);
-  repository.use(store.begin());
-  repository.open().value();
-  repository.begin_run({1});
+std::size_t write_history(const std::string& config, std::size_t events, std::size_t per_incident) {
+  bench::StoreWriter store(config);
   const crdt::WallTime begin = node::read_clock().wall - kHistoryLength - std::chrono::days(30);
   std::size_t written = 0;
-  for (std::size_t incident = 0, committed = 0; written < events; ++incident) {
+  for (std::size_t incident = 0; written < events; ++incident) {
     crdt::WallTime time = begin + std::chrono::seconds(kHistoryLength) * written / events;
     for (const std::string& text : history_script(incident, per_incident)) {
       time += std::chrono::seconds(1 + (incident + written) % (1 + 6'000 / per_incident));
-      written +=
-          store_command(repository, {.team_id = "T1",
-                                     .channel_id = "CH" + std::to_string(incident),
-                                     .user_id = "UH" + std::to_string(written % kHistoryPeople),
-                                     .command = "/ir",
-                                     .text = text,
-                                     .signed_at = time});
-      if (written < committed + kEventsPerCommit) continue;
-      if (!store.commit()) throw std::runtime_error("cannot write the history");
-      repository.use(store.begin());
-      committed = written;
+      written += store_command(store, {.team_id = "T1",
+                                       .channel_id = "CH" + std::to_string(incident),
+                                       .user_id = "UH" + std::to_string(written % kHistoryPeople),
+                                       .command = "/ir",
+                                       .text = text,
+                                       .signed_at = time});
     }
   }
-  if (!store.commit()) throw std::runtime_error("cannot write the history");
   return written;
 }
 
@@ -133,7 +114,7 @@ void measure_back_fill(const bench::Sizes& sizes) {
       {.api_url = slack->url(), .bot_token = node::cli::kDemoToken, .drain_ms = 0});
   tests::await_convergence(cluster);
   if (!cluster.stop(0)) throw std::runtime_error(cluster.logs());
-  const std::size_t written = write_history(cluster.dir(0) + "/store", sizes[0], sizes[1]);
+  const std::size_t written = write_history(cluster.config(0), sizes[0], sizes[1]);
   cluster.start(0);
   while (!cluster.converged()) std::this_thread::sleep_for(std::chrono::seconds(1));
   bench::declare_incidents(cluster);

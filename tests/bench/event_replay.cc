@@ -8,16 +8,13 @@
 #include "node/cli/bench/load/latency.h"
 #include "node/cli/bench/load/system.h"
 #include "node/cli/common/sse_parser.h"
-#include "node/config/config.h"
-#include "node/disk/journal_file.h"
-#include "node/disk/lmdb_store.h"
-#include "node/engine/write_behind.h"
 #include "node/os/clock.h"
 #include "node/state/records.h"
 #include "slack/incident/model/events.h"
 #include "slack/incident/model/timeline.h"
 #include "tests/bench/arguments.h"
 #include "tests/bench/stopwatch.h"
+#include "tests/bench/store_writer.h"
 #include "tests/support/deployment.h"
 
 namespace {
@@ -25,7 +22,6 @@ namespace {
 using ReplayClock = std::chrono::steady_clock;
 
 constexpr std::size_t kReplayEventsPerIncident = 100;
-constexpr std::size_t kReplayRowsPerCommit = 5'000;
 constexpr double kReplayCommandTargetMs = 50;
 constexpr double kReplayMemoryTargetMib = 100;
 
@@ -41,28 +37,9 @@ crdt::Change replayed_request(std::size_t index, crdt::WallTime time) {
 }
 
 void store_events(const tests::Deployment& cluster, std::size_t events) {
-  const node::Config config = node::load_config(cluster.config(0)).value();
-  node::LmdbStore::Options options;
-  options.dir = config.data_dir;
-  options.cluster = config.replica.gossip.cluster;
-  options.node = config.replica.name;
-  options.map_bytes = config.map_bytes;
-  const auto lmdb = node::LmdbStore::open(options).value();
-  node::JournalFile journal(config.data_dir);
-  node::WriteBehind store(*lmdb, journal, {});
-  store.open().value();
-  crdt::Repository repository;
-  repository.use(store.begin());
-  repository.open().value();
-  repository.begin_run({1});
+  bench::StoreWriter store(cluster.config(0));
   const crdt::WallTime now = node::read_clock().wall;
-  for (std::size_t i = 1; i <= events; ++i) {
-    repository.apply(replayed_request(i, now)).value();
-    if (i % kReplayRowsPerCommit != 0) continue;
-    CHECK(store.commit());
-    repository.use(store.begin());
-  }
-  CHECK(store.commit());
+  for (std::size_t i = 1; i <= events; ++i) store.apply(replayed_request(i, now));
 }
 
 std::size_t count_replayed(node::cli::AdminClient client) {

@@ -69,7 +69,7 @@ Query totals_query(const DeclaredModel& declared, OnTable on_table) {
 }
 
 void show_model(FeatureContext& context, ReadModels& models, const DeclaredModel& model,
-                const Form& query, const Respond& respond) {
+                const slack::Form& query, const Respond& respond) {
   const auto days = crdt::number_in<std::uint16_t>(query.at("days"));
   if (query.has("days") && (!model.built_in() || days.value_or(0) == 0)) {
     return respond(error_response(400, "days is a number from 1 to 65535, for the model stats"));

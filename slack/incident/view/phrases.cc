@@ -77,9 +77,10 @@ std::string duration_text(crdt::WallClock::duration duration) {
 }
 
 std::string utc_text(crdt::WallTime time) {
-  const std::chrono::sys_seconds at{std::chrono::seconds(unix_seconds(time))};
-  const auto day = std::chrono::floor<std::chrono::days>(at);
-  return date_text(day) + ' ' + clock_text(at - day);
+  std::string text = timestamp_text(time);
+  text.pop_back();
+  text[text.find('T')] = ' ';
+  return text;
 }
 
 std::string local_time(crdt::WallTime time, std::string_view format) {

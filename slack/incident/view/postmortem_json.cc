@@ -4,6 +4,7 @@
 #include "slack/incident/view/durations.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/postmortem.h"
+#include "slack/text/calendar.h"
 
 namespace slack::incident {
 namespace {
@@ -32,11 +33,7 @@ class JsonExporter {
  private:
   static Json or_null(std::string_view text) { return text.empty() ? Json() : Json(text); }
 
-  static Json time(crdt::WallTime at) {
-    std::string text = utc_text(at) + 'Z';
-    text[text.find(' ')] = 'T';
-    return text;
-  }
+  static Json time(crdt::WallTime at) { return timestamp_text(at); }
 
   static std::int64_t seconds(Duration duration) {
     return std::chrono::floor<std::chrono::seconds>(duration).count();

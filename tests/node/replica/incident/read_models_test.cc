@@ -113,7 +113,8 @@ TEST_F(ReadModels, CountTheEventsOfMergedIncidentsUnderTheOneThatRemains) {
 TEST_F(ReadModels, ResumeABackFillAfterACrashAndMarkItPartial) {
   std::string tasks;
   for (int i = 0; i < 20; ++i) tasks += "add task " + std::to_string(i) + '\n';
-  for (int i = 0; i < 100; ++i) team.cluster.type(0, tasks, "U1", "CB" + std::to_string(i));
+  // Direct messages have no boards, whose posting would keep the cluster from settling.
+  for (int i = 0; i < 100; ++i) team.cluster.type(0, tasks, "U1", "DB" + std::to_string(i));
   ASSERT_EQ(rows("stats"), "");
   ASSERT_EQ(team.post("/apply", R"({"models": {"added": )" + added + "}}").status, 200);
   team.cluster.pass(3ms);
@@ -124,8 +125,8 @@ TEST_F(ReadModels, ResumeABackFillAfterACrashAndMarkItPartial) {
   ASSERT_GT(before["progress"]["done"], 0);
   restart(0);
   EXPECT_GE(listed("added")["progress"]["done"], before["progress"]["done"]);
-  team.cluster.type(0, "add to a channel that is done", "U1", "CB0");
-  team.cluster.type(0, "add to one that is not", "U1", "CB99");
+  team.cluster.type(0, "add to a channel that is done", "U1", "DB0");
+  team.cluster.type(0, "add to one that is not", "U1", "DB99");
   expect_everywhere("added", "2002");
 }
 

@@ -1,0 +1,47 @@
+// Writes changes directly into the store of a stopped peer, to give a benchmark a long history.
+#pragma once
+
+#include <string>
+
+#include "node/config/config.h"
+#include "node/disk/journal_file.h"
+#include "node/disk/lmdb_store.h"
+#include "node/engine/write_behind.h"
+#include "node/state/records.h"
+
+namespace bench {
+
+class StoreWriter {
+ public:
+  explicit StoreWriter(const std::string& config_file)
+      : config_(node::load_config(config_file).value()) {
+    store_.open().value();
+    repository_.use(store_.begin());
+    repository_.open().value();
+    repository_.begin_run({1});
+  }
+  StoreWriter(const StoreWriter&) = delete;
+  StoreWriter& operator=(const StoreWriter&) = delete;
+  ~StoreWriter() { CHECK(store_.commit()); }
+
+  [[nodiscard]] crdt::Repository& repository() { return repository_; }
+
+  void apply(const crdt::Change& change) {
+    constexpr std::uint64_t kRowsPerCommit = 5'000;
+    if (repository_.apply(change).value().seq % kRowsPerCommit != 0) return;
+    CHECK(store_.commit());
+    repository_.use(store_.begin());
+  }
+
+ private:
+  node::Config config_;
+  std::unique_ptr<node::LmdbStore> lmdb_ =
+      node::LmdbStore::open(
+          {config_.data_dir, config_.replica.gossip.cluster, config_.replica.name})
+          .value();
+  node::JournalFile journal_{config_.data_dir};
+  node::WriteBehind store_{*lmdb_, journal_, {}};
+  crdt::Repository repository_{{}, node::origin_of};
+};
+
+}  // namespace bench
