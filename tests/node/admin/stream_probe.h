@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "crdt/base/check.h"
+#include "crdt/repository/repository.h"
 #include "node/cli/common/sse_parser.h"
 #include "tests/support/admin_tokens.h"
 #include "tests/support/replica_cluster.h"
