@@ -71,6 +71,7 @@ void add_routes(const Deployment& cluster, Names& names) {
   const nlohmann::json index = admin.ask("GET", "/").value();
   for (const auto& route : index.at("routes")) {
     node::HttpCall call{route.at("method"), route.at("path")};
+    if (call.target == "/watch" || call.target == "/events") continue;  // They never end.
     if (call.target.size() > 1 && call.target.ends_with('/')) call.target += "key";
     add(route.at("role"), call, admin.call(call.method, call.target));
   }
