@@ -6,6 +6,7 @@
 #include "node/admin/apply_plan.h"
 #include "node/admin/config_key.h"
 #include "node/admin/parameters.h"
+#include "slack/text/comma_list.h"
 #include "slack/text/json_file.h"
 #include "slack/text/json_reader.h"
 
@@ -72,15 +73,12 @@ nlohmann::json describe_plan(const ApplyPlan& plan, bool dry_run) {
 crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest& request,
                                        ApplyPlan plan) {
   if (plan.changes.empty()) return context.repository.head();
-  AdminToken author = request.token;
-  author.name = apply_author(request);
-  const AdminRequest attributed{request.http, {}, {}, {}, author};
-  std::string keys;
-  for (const PlannedChange& change : plan.changes) keys += (keys.empty() ? "" : ", ") + change.key;
+  const std::string author = apply_author(request);
+  const std::string keys = slack::comma_list(plan.changes, &PlannedChange::key);
   const auto seconds =
       std::chrono::floor<std::chrono::seconds>(context.now.wall.time_since_epoch());
   plan.changes.push_back({.key = std::string(kAppliedKey),
-                          .after = {{"by", author.name},
+                          .after = {{"by", author},
                                     {"at", seconds.count()},
                                     {"file", request.query.at("file")},
                                     {"message", request.query.at("message")},
@@ -92,12 +90,12 @@ crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest
     auto value =
         planned.after.is_null() ? std::nullopt : std::optional(slack::json_text(planned.after));
     change.deltas.push_back(
-        config_delta(context, attributed, planned.key, **document, std::move(value)));
+        config_delta(context, request, author, planned.key, **document, std::move(value)));
   }
   auto row = context.apply(std::move(change));
   if (row) {
     context.effects.notices.push_back(
-        {Level::kInfo, request.http.uuid, author.name + " applied a file that changed " + keys});
+        {Level::kInfo, request.http.uuid, author + " applied a file that changed " + keys});
   }
   return row;
 }

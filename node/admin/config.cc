@@ -65,8 +65,9 @@ void change_config(AdminContext& context, const AdminRequest& request,
                       "\" here, not at the one you gave; nothing was changed. Look again, then " +
                       (value ? "set" : "delete") + " it with that version");
   }
-  const auto applied = context.apply(
-      {{config_delta(context, request, request.rest, *document, std::move(value))}, {}});
+  const auto applied = context.apply({{config_delta(context, request, request.token.name,
+                                                    request.rest, *document, std::move(value))},
+                                      {}});
   if (!applied) return refuse(context, request, 503, applied.error().message);
   const auto changed = context.repository.document(config_document_key(request.rest));
   CHECK(changed);

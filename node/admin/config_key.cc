@@ -83,12 +83,11 @@ nlohmann::json describe_config(std::string_view key, const crdt::Document& docum
 }
 
 crdt::DocumentDelta config_delta(AdminContext& context, const AdminRequest& request,
-                                 std::string_view key, const crdt::Document& document,
-                                 std::optional<std::string> json) {
+                                 const std::string& author, std::string_view key,
+                                 const crdt::Document& document, std::optional<std::string> json) {
   const std::string document_key = config_document_key(key);
   const std::string id = to_string(request.http.uuid);
-  crdt::Edit edit(document, context.repository.run(),
-                  {crdt::request_id_of({"admin", id}), request.token.name},
+  crdt::Edit edit(document, context.repository.run(), {crdt::request_id_of({"admin", id}), author},
                   {context.now.wall.time_since_epoch().count()},
                   context.repository.previous_context(document_key));
   if (json) {

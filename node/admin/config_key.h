@@ -36,7 +36,8 @@ inline constexpr std::size_t kConfigKeyBytesMax = 128;  // A document's key has 
 // Returns the delta by which `request` sets the key to `json`, or deletes it if there is none.
 // REQUIRES that `document` is the key's current document and that both checks have passed.
 [[nodiscard]] crdt::DocumentDelta config_delta(AdminContext& context, const AdminRequest& request,
-                                               std::string_view key, const crdt::Document& document,
+                                               const std::string& author, std::string_view key,
+                                               const crdt::Document& document,
                                                std::optional<std::string> json);
 
 }  // namespace node

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
+#include "slack/text/comma_list.h"
 #include "slack/text/form.h"
 
 namespace node {
@@ -15,9 +16,7 @@ namespace node {
     const slack::Form& query, std::initializer_list<std::string_view> names) {
   const auto known = std::ranges::count_if(names, [&](auto name) { return query.has(name); });
   if (static_cast<std::size_t>(known) == query.size()) return {};
-  std::string list;
-  for (const std::string_view name : names) list.append(list.empty() ? "" : ", ").append(name);
-  return crdt::Error("unknown parameter; this route takes " + list);
+  return crdt::Error("unknown parameter; this route takes " + slack::comma_list(names));
 }
 
 }  // namespace node

@@ -116,6 +116,7 @@ void measure_back_fill(const bench::Sizes& sizes) {
   if (!cluster.stop(0)) throw std::runtime_error(cluster.logs());
   const std::size_t written = write_history(cluster.config(0), sizes[0], sizes[1]);
   cluster.start(0);
+  // Copying the history can take longer than await_convergence() allows.
   while (!cluster.converged()) std::this_thread::sleep_for(std::chrono::seconds(1));
   bench::declare_incidents(cluster);
   for (const std::size_t peer : tests::Deployment::kPeers) {

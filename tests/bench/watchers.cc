@@ -23,6 +23,7 @@ namespace {
 using WatchClock = std::chrono::steady_clock;
 
 constexpr double kWatchTargetMs = 100;
+// Lets the peers finish the work of one change, so that each is measured alone.
 constexpr std::chrono::milliseconds kWatchChangePause{50};
 
 struct WatchResults {

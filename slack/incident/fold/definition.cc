@@ -10,6 +10,7 @@
 #include "slack/incident/settings/value_reader.h"
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
+#include "slack/text/comma_list.h"
 #include "slack/text/json_reader.h"
 
 namespace slack::incident {
@@ -23,12 +24,6 @@ constexpr std::array<std::string_view, 3> kMeasureNames{"since_declared", "task_
 constexpr std::array<std::string_view, 6> kFunctionNames{"count", "distinct", "sum",
                                                          "min",   "max",      "mean"};
 constexpr std::size_t kModelListMax = 100;
-
-std::string comma_list(const auto& names) {
-  std::string list;
-  for (const std::string_view name : names) list.append(list.empty() ? "" : ", ").append(name);
-  return list;
-}
 
 template <class Enum>
 Enum read_choice(const ValueReader& at, std::string_view word,

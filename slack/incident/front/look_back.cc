@@ -117,7 +117,8 @@ Outcome show_stats(Session& session, const ShowStats& show) {
     Query query = stats_query(all ? 0 : unix_seconds(sender.signed_at - show.period), deliver);
     query.installation = sender.installation();
     query.patience = kStatsPatience;
-    if (services.shared.models != nullptr) std::ignore = services.shared.models->ask(query);
+    ReadModels* models = services.shared.models;
+    if (models != nullptr && models->catalog()) std::ignore = models->ask(query);
   });
   if (lookup.waiting(now) || answer.waiting(now)) return defer_reply();
   // The figures cover channels that a guest cannot see. Without a bot token nobody can be checked.

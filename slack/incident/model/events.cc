@@ -62,6 +62,12 @@ auto texts_of(auto& event) {
                     &event.before, &event.after, &event.displaced};
 }
 
+std::optional<EventType> event_type_named(std::string_view name) {
+  const auto* info = std::ranges::find(kEventInfo, name, &EventInfo::name);
+  if (info == kEventInfo.end()) return std::nullopt;
+  return static_cast<EventType>(info - kEventInfo.begin());
+}
+
 std::optional<Event> decode_event(std::string_view bytes) {
   crdt::ByteReader in(bytes);
   const auto type = event_type_named(in.short_run());
@@ -74,12 +80,6 @@ std::optional<Event> decode_event(std::string_view bytes) {
 }  // namespace
 
 std::string_view name_of(EventType type) { return kEventInfo[static_cast<std::size_t>(type)].name; }
-
-std::optional<EventType> event_type_named(std::string_view name) {
-  const auto* info = std::ranges::find(kEventInfo, name, &EventInfo::name);
-  if (info == kEventInfo.end()) return std::nullopt;
-  return static_cast<EventType>(info - kEventInfo.begin());
-}
 
 std::vector<EventType> event_types_matching(std::string_view pattern) {
   const std::string_view prefix = pattern.substr(0, pattern.size() - 1);

@@ -54,8 +54,6 @@ enum class EventType {
 
 // Such as "task.added".
 [[nodiscard]] std::string_view name_of(EventType type);
-// The inverse of name_of().
-[[nodiscard]] std::optional<EventType> event_type_named(std::string_view name);
 // Returns the types that a name or a pattern such as "task.*" selects.
 [[nodiscard]] std::vector<EventType> event_types_matching(std::string_view pattern);
 

@@ -62,7 +62,6 @@ crdt::Result<Work> IncidentFold::open(FeatureContext& context) {
       readers_.push_back({source});
     }
   }
-  opened_ = true;
   totals_.resize(catalog_->models.size());
   facts_.emplace(document_, id_, [this](const Fact& fact) { add(fact); });
   // The built-in model needs no events from a channel without an incident.
@@ -96,7 +95,7 @@ crdt::Result<Work> IncidentFold::read(FeatureContext& context, Reader& reader) {
 }
 
 crdt::Result<Work> IncidentFold::step(FeatureContext& context) {
-  if (!opened_) return open(context);
+  if (!facts_) return open(context);
   auto work = read(context, readers_[static_cast<std::size_t>(next_reader() - readers_.begin())]);
   if (!work) return work;
   const std::uint64_t complete_before =

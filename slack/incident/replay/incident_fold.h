@@ -28,7 +28,7 @@ class IncidentFold {
   IncidentFold& operator=(const IncidentFold&) = delete;
 
   [[nodiscard]] const ChannelId& id() const { return id_; }
-  [[nodiscard]] bool done() const { return opened_ && next_reader() == readers_.end(); }
+  [[nodiscard]] bool done() const { return facts_ && next_reader() == readers_.end(); }
 
   // Does a bounded amount of work, and returns how much. After an error the fold is useless.
   [[nodiscard]] crdt::Result<Work> step(FeatureContext& context);
@@ -55,14 +55,13 @@ class IncidentFold {
 
   CatalogPtr catalog_;
   ChannelId id_;
-  bool opened_ = false;
   crdt::Document document_;
   ChannelId counted_in_;
   std::vector<Reader> readers_;  // This incident and those merged into it. Empty if it is merged.
   // Those that are listed as merged into this one but counted in another, and that other one.
   std::vector<std::pair<ChannelId, ChannelId>> former_sources_;
   ActivityOrder order_;
-  std::optional<FactFold> facts_;
+  std::optional<FactFold> facts_;  // Set by open().
   StatsFold stats_;
   std::vector<Totals> totals_;  // In the order of the catalog.
 };

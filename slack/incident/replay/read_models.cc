@@ -57,7 +57,6 @@ Freshness ReadModels::freshness_of(const Waiting& waiting) const {
 
 crdt::Result<void> ReadModels::ask(Query query) {
   if (queries_.size() == kQueriesMax) return crdt::Error("too many queries are waiting");
-  if (const auto current = catalog(); !current) return current.error();
   const ModelBuild* build = replayer_->build_of(query.model);
   if (build == nullptr) return crdt::Error("this peer does not run the model");
   const crdt::Instant until = context_->now().steady + query.patience;

@@ -24,8 +24,8 @@ class ReadModels {
   // Of the model as a whole, without waiting for recent changes. REQUIRES a successful catalog().
   [[nodiscard]] Freshness freshness_of(std::string_view model) const;
 
-  // Calls the query's functions during later ticks. Fails as catalog() does, or if too many queries
-  // are waiting.
+  // Calls the query's functions during later ticks. Fails if too many queries are waiting.
+  // REQUIRES that catalog() has just succeeded.
   [[nodiscard]] crdt::Result<void> ask(Query query);
 
   [[nodiscard]] std::optional<crdt::Instant> tick();

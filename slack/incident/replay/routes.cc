@@ -2,6 +2,7 @@
 
 #include "crdt/base/number_in.h"
 #include "slack/incident/view/phrases.h"
+#include "slack/text/comma_list.h"
 #include "slack/text/json_reader.h"
 
 namespace slack::incident {
@@ -133,9 +134,7 @@ void serve_model_route(FeatureContext& context, ReadModels& models, const RouteR
   }
   const DeclaredModel* model = (*catalog)->find(request.rest);
   if (model == nullptr) {
-    std::string names;
-    for (const DeclaredModel& one : (*catalog)->models)
-      names += (names.empty() ? "" : ", ") + one.name;
+    const std::string names = comma_list((*catalog)->models, &DeclaredModel::name);
     return respond(error_response(404, "there is no such model; the models are " + names));
   }
   if (!model->error.empty()) {

@@ -4,6 +4,7 @@
 
 #include "slack/inbound/slash_command.h"
 #include "slack/text/ascii.h"
+#include "slack/text/comma_list.h"
 #include "slack/text/json_reader.h"
 #include "slack/text/utf8.h"
 
@@ -20,9 +21,7 @@ void ValueReader::expect_keys(std::initializer_list<std::string_view> keys) cons
   if (!value_.is_object()) return fail("expected an object");
   for (const auto& item : value_.items()) {
     if (std::ranges::find(keys, item.key()) != keys.end()) continue;
-    std::string known;
-    for (const std::string_view key : keys) known.append(known.empty() ? "" : ", ").append(key);
-    (*this)[item.key()].fail("unknown key; the keys are " + known);
+    (*this)[item.key()].fail("unknown key; the keys are " + comma_list(keys));
   }
 }
 

@@ -9,6 +9,7 @@
 #include "slack/incident/model/timeline.h"
 #include "tests/node/admin/ask_admin.h"
 #include "tests/node/admin/stream_probe.h"
+#include "tests/support/restart_with.h"
 
 namespace {
 

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "crdt/base/check.h"
-#include "crdt/repository/repository.h"
 #include "node/cli/common/sse_parser.h"
 #include "tests/support/admin_tokens.h"
 #include "tests/support/replica_cluster.h"
@@ -96,18 +95,5 @@ class StreamProbe {
   bool owes_report_ = false;
   bool ended_ = false;
 };
-
-// Stops `peer`, passes its repository to `write`, and starts it again.
-template <class Write>
-void restart_with(ReplicaCluster& cluster, std::size_t peer, Write write) {
-  cluster.crash(peer);
-  crdt::Repository repository;
-  repository.use(cluster.store(peer).begin());
-  CHECK(repository.open());
-  repository.begin_run({cluster.rng().next() | 1});
-  write(repository);
-  CHECK(cluster.store(peer).commit());
-  cluster.start(peer);
-}
 
 }  // namespace tests

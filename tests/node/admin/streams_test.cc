@@ -5,6 +5,7 @@
 
 #include "tests/node/admin/ask_admin.h"
 #include "tests/node/admin/stream_probe.h"
+#include "tests/support/restart_with.h"
 
 namespace {
 

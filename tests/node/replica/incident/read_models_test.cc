@@ -1,6 +1,7 @@
 #include "crdt/repository/keyspace.h"
 #include "node/state/export.h"
 #include "tests/node/replica/incident/team.h"
+#include "tests/support/restart_with.h"
 
 namespace tests::incident {
 namespace {
@@ -152,16 +153,12 @@ TEST_F(ReadModels, DropPurgedAndExpiredEventsFromTheirTotals) {
   const crdt::WallTime cutoff = team.now();
   team.run(5s);
   team.ir("add new");
-  team.cluster.crash(0);
-  crdt::Repository repository;
-  repository.use(team.cluster.store(0).begin());
-  ASSERT_TRUE(repository.open());
-  repository.begin_run({77});
-  const std::string key(crdt::kHorizonKey);
-  crdt::Edit edit(**repository.document(key), {77}, {}, {});
-  crdt::move_horizon(edit, cutoff);
-  ASSERT_TRUE(repository.apply({{{key, edit.finish()}}, {}}) && team.cluster.store(0).commit());
-  team.cluster.start(0);
+  restart_with(team.cluster, 0, [&](crdt::Repository& repository) {
+    const std::string key(crdt::kHorizonKey);
+    crdt::Edit edit(**repository.document(key), repository.run(), {}, {});
+    crdt::move_horizon(edit, cutoff);
+    ASSERT_TRUE(repository.apply({{{key, edit.finish()}}, {}}));
+  });
   EXPECT_EQ(rows("added"), "1");
   EXPECT_THAT(team.ir("at 1h ago"), HasSubstr("only as far back as"));
 }
