@@ -119,8 +119,7 @@ crdt::Result<void> DemoSession::perform_one(const PeerLine& line) {
 }
 
 crdt::Result<void> DemoSession::perform_one(const StatusLine&) {
-  last_answer_ = draw_status(plain_);
-  print(style_.colours ? draw_status(style_) : last_answer_);
+  watch([this](const TextStyle& style) { return draw_status(style); });
   return {};
 }
 

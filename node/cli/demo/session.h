@@ -85,7 +85,7 @@ class DemoSession {
                                       const crdt::Result<PeerStatus>& status, bool equal);
   [[nodiscard]] crdt::Result<void> show_modal(int peer, const std::string& user);
   [[nodiscard]] std::string draw_modal(const std::string& user, const TextStyle& style) const;
-  // Prints a part of Slack that can still change. A following `expect` polls it.
+  // Prints something that can still change. A following `expect` polls it.
   void watch(View view);
   void print(std::string_view answer);
   void say(std::string_view text);
