@@ -124,9 +124,14 @@ muster_sources(slack_sources slack)
 muster_library(slack "${slack_sources}" crdt OpenSSL::Crypto nlohmann_json::nlohmann_json
                PkgConfig::UTF8PROC)
 
+include(node/web/embed.cmake)
+include(node/console/files.cmake)
+
 # The replica and the engine that drives it, without sockets or files.
-muster_sources(replica_sources node/core node/state node/feed node/admin node/replica node/engine)
-muster_library(replica "${replica_sources}" gossip slack absl::btree absl::flat_hash_set)
+muster_sources(replica_sources node/core node/state node/feed node/admin node/web node/replica
+               node/engine)
+muster_library(replica "${replica_sources}" gossip slack console_files absl::btree
+               absl::flat_hash_set)
 
 # The store on disk and the operating system wrappers. The simulator links them too.
 muster_sources(lmdb_sources node/os node/disk)

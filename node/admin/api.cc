@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "node/admin/apply.h"
+#include "node/admin/caller.h"
 #include "node/admin/config.h"
 #include "node/admin/config_watch.h"
 #include "node/admin/forget.h"
@@ -13,12 +14,15 @@
 #include "node/admin/incident_events.h"
 #include "node/admin/peers.h"
 #include "node/state/metrics.h"
+#include "slack/feature/route.h"
 #include "slack/text/exact_json.h"
 #include "slack/text/json_reader.h"
 #include "slack/text/json_writer.h"
 
 namespace node {
 namespace {
+
+using slack::Access;
 
 constexpr std::string_view kPrometheus = "text/plain; version=0.0.4";
 
@@ -44,7 +48,7 @@ void serve_metrics(AdminContext& context, const AdminRequest& request) {
 
 std::vector<AdminRoute> all_routes(const AdminContext& context) {
   std::vector<AdminRoute> routes(admin_routes().begin(), admin_routes().end());
-  routes.insert(routes.end(), context.feature_routes.begin(), context.feature_routes.end());
+  routes.insert(routes.end(), context.more_routes.begin(), context.more_routes.end());
   return routes;
 }
 
@@ -53,78 +57,79 @@ void serve_routes(AdminContext& context, const AdminRequest& request) {
   for (const AdminRoute& route : all_routes(context)) {
     routes.push_back({{"method", route.method},
                       {"path", route.path},
-                      {"role", to_string(route.role)},
+                      {"role", to_string(route.access)},
                       {"what", route.what}});
   }
   answer(context, request, {{"routes", std::move(routes)}});
 }
 
 constexpr std::array kRoutes{
-    AdminRoute{"GET", "/", AdminRole::kReader, "what there is here", serve_routes},
-    AdminRoute{"GET", "/admins", AdminRole::kReader, "who was granted what", serve_admins},
-    AdminRoute{"POST", "/admins/grant", AdminRole::kOperator,
+    AdminRoute{"GET", "/", Access::kReader, "what there is here", serve_routes},
+    AdminRoute{"GET", "/admins", Access::kReader, "who was granted what", serve_admins},
+    AdminRoute{"POST", "/admins/grant", Access::kOperator,
                "lets a token in at every peer: {name, role, hash}; ?wait=local|N|all&timeout=2s",
                serve_grant},
-    AdminRoute{"POST", "/admins/revoke", AdminRole::kOperator,
+    AdminRoute{"POST", "/admins/revoke", Access::kOperator,
                "shuts a name's token out, for ever: {name}; ?wait=local|N|all&timeout=2s",
                serve_revoke},
-    AdminRoute{"POST", "/apply", AdminRole::kOperator,
+    AdminRoute{"POST", "/apply", Access::kOperator,
                "Apply a file of models and settings; ?dry_run=true&prune=true&wait=local|N|all",
                serve_apply},
-    AdminRoute{"GET", "/config", AdminRole::kReader,
+    AdminRoute{"GET", "/config", Access::kReader,
                "one page of keys with their values; ?prefix=P&after=NEXT", serve_config_list},
-    AdminRoute{"GET", "/config/", AdminRole::kReader, "a key's value and version",
-               serve_config_get},
-    AdminRoute{"PUT", "/config/", AdminRole::kOperator, "sets a key: {value, if_version}",
+    AdminRoute{"GET", "/config/", Access::kReader, "a key's value and version", serve_config_get},
+    AdminRoute{"PUT", "/config/", Access::kOperator, "sets a key: {value, if_version}",
                serve_config_put},
-    AdminRoute{"DELETE", "/config/", AdminRole::kOperator,
+    AdminRoute{"DELETE", "/config/", Access::kOperator,
                "deletes a key; ?if_version=V&wait=local|N|all&timeout=2s", serve_config_delete},
-    AdminRoute{"GET", "/events", AdminRole::kOperator,
+    AdminRoute{"GET", "/events", Access::kOperator,
                "incident events as server-sent events; ?type=T&incident=T1/C1&since=S&follow=false",
                serve_events},
-    AdminRoute{"POST", "/forget", AdminRole::kOperator,
+    AdminRoute{"POST", "/forget", Access::kOperator,
                "forgets on every peer, for ever: {before: seconds} or {channel: \"T1/C1\"}; "
                "?wait=local|N|all&timeout=2s",
                serve_forget},
-    AdminRoute{"POST", "/import", AdminRole::kOperator,
+    AdminRoute{"POST", "/import", Access::kOperator,
                "join lines of an export: {\"lines\": [...]}; ?wait=local|N|all&timeout=2s",
                serve_import},
-    AdminRoute{"GET", "/metrics", AdminRole::kReader, "figures for Prometheus", serve_metrics},
-    AdminRoute{"GET", "/peers", AdminRole::kReader, "who belongs to the cluster", serve_peers},
-    AdminRoute{"GET", "/peers/", AdminRole::kReader, "what was signed about the member of a key",
+    AdminRoute{"GET", "/metrics", Access::kReader, "figures for Prometheus", serve_metrics},
+    AdminRoute{"GET", "/peers", Access::kReader, "who belongs to the cluster", serve_peers},
+    AdminRoute{"GET", "/peers/", Access::kReader, "what was signed about the member of a key",
                serve_peer_entries},
-    AdminRoute{"POST", "/peers/entries", AdminRole::kOperator,
-               "takes {entry}, a signed roster entry", serve_peers_entry},
-    AdminRoute{"POST", "/peers/invite", AdminRole::kOperator,
+    AdminRoute{"POST", "/peers/entries", Access::kOperator, "takes {entry}, a signed roster entry",
+               serve_peers_entry},
+    AdminRoute{"POST", "/peers/invite", Access::kOperator,
                "takes {permit}, signed; gives what its joiner needs", serve_peers_invite},
-    AdminRoute{"POST", "/peers/withdraw", AdminRole::kOperator,
+    AdminRoute{"POST", "/peers/withdraw", Access::kOperator,
                "takes {withdrawal}, signed: its token lets nobody in", serve_peers_withdraw},
-    AdminRoute{"GET", "/status", AdminRole::kReader, "this peer and its links", serve_status},
-    AdminRoute{"GET", "/watch", AdminRole::kReader,
+    AdminRoute{"GET", "/status", Access::kReader, "this peer and its links", serve_status},
+    AdminRoute{"GET", "/watch", Access::kReader,
                "keys and their changes as server-sent events; ?prefix=P", serve_watch},
 };
 
-bool leads_to(const AdminRoute& route, std::string_view path) {
-  if (route.path.size() == 1 || route.path.back() != '/') return path == route.path;
-  return path.size() > route.path.size() && path.starts_with(route.path);
+struct RouteMatch {
+  std::optional<AdminRoute> route;
+  std::string_view rest;  // The last part of the path that the route's pattern leaves open.
+  std::string allowed;    // Without a route: the methods that the path takes.
+};
+
+RouteMatch find_route(const AdminContext& context, std::string_view method, std::string_view path) {
+  RouteMatch match;
+  for (const AdminRoute& route : all_routes(context)) {
+    const auto parts = slack::match_path(route.path, path);
+    if (!parts) continue;
+    if (route.method == method) return {route, parts->empty() ? "" : parts->back(), {}};
+    match.allowed += (match.allowed.empty() ? "" : ", ") + std::string(route.method);
+  }
+  return match;
 }
 
-// The route, or the refusal that was sent instead.
-std::optional<AdminRoute> find_route(AdminContext& context, const HttpRequest& http,
-                                     std::string_view path) {
-  std::string allowed;
-  for (const AdminRoute& route : all_routes(context)) {
-    if (!leads_to(route, path)) continue;
-    if (route.method == http.method) return route;
-    allowed += (allowed.empty() ? "" : ", ") + std::string(route.method);
+std::string roles_with(Access access) {
+  std::string roles;
+  for (const AdminRole role : {AdminRole::kReader, AdminRole::kResponder, AdminRole::kAlerts}) {
+    if (permits(access, role)) roles.append(to_string(role)).append(" or ");
   }
-  if (allowed.empty()) {
-    refuse(context.effects, http, 404,
-           "there is nothing at this address; GET / lists what there is");
-  } else {
-    refuse(context.effects, http, 405, "this address takes " + allowed + " only");
-  }
-  return std::nullopt;
+  return roles + "operator";
 }
 
 // nullopt where it cannot be read. Empty text is null.
@@ -135,43 +140,26 @@ std::optional<nlohmann::json> read_body(std::string_view text) {
   return body;
 }
 
-// What the caller may, or nothing after a refusal. While this peer knows less than the others, such
-// as who was revoked meanwhile, it lets in only whoever its own files name.
-std::optional<AdminToken> find_caller(AdminContext& context, const HttpRequest& http) {
-  const AdminToken* own = find_token(http.authorization, context.config.admin_tokens);
-  if (own != nullptr) return *own;
-  const bool known =
-      context.unfit.empty() && context.repository.document(std::string(kGrantsKey)).has_value();
-  if (known) {
-    if (auto granted = find_granted(context.repository, http.authorization)) return granted;
+void serve_caller(AdminContext& context, const HttpRequest& http, const RouteMatch& match,
+                  const Identity& identity) {
+  const std::optional<AdminRoute>& route = match.route;
+  if (!route && match.allowed.empty()) {
+    return refuse(context.effects, http, 404,
+                  "there is nothing at this address; GET / lists what there is");
   }
-  const bool shown = !bearer_token(http.authorization).empty();
-  refuse(context.effects, http, 401,
-         !shown ? "this needs a token: send \"Authorization: Bearer TOKEN\", with what stands in "
-                  "operator.token or reader.token in the peer's data folder, or with one that "
-                  "muster admins grant made"
-         : known
-             ? "this peer does not know this token; it knows those in operator.token and "
-               "reader.token in its data folder, and those that were granted and not revoked "
-               "(muster admins list)"
-             : "this peer does not know at the moment who was granted what; it takes the tokens in "
-               "operator.token and reader.token in its data folder, or ask another peer");
-  return std::nullopt;
-}
-
-void serve_caller(AdminContext& context, const HttpRequest& http, const AdminToken& token) {
+  if (!route) {
+    return refuse(context.effects, http, 405, "this address takes " + match.allowed + " only");
+  }
+  const slack::Caller& caller = identity.caller;
+  if (!permits(route->access, caller.role)) {
+    return refuse(context.effects, http, 403,
+                  '"' + caller.name + "\" has the role " + std::string(to_string(caller.role)) +
+                      "; this needs the role " + roles_with(route->access));
+  }
+  if (route->serve == nullptr) return context.serve_feature(caller);
   const std::string_view target = http.target;
   const std::string_view path = target.substr(0, target.find('?'));
-  const auto route = find_route(context, http, path);
-  if (!route) return;
-  if (token.role < route->role) {
-    return refuse(context.effects, http, 403,
-                  "the token \"" + token.name + "\" may only read; this needs an operator's");
-  }
-  if (route->serve == nullptr) return context.serve_feature();
-  const bool more = path.size() > route->path.size();
-  const std::string named =
-      more ? "rest=" + std::string(path.substr(route->path.size())) : std::string();
+  const std::string named = "rest=" + std::string(match.rest);
   const auto rest = slack::Form::parse(named);
   auto query = slack::Form::parse(target.substr(std::min(path.size() + 1, target.size())));
   if (!rest || !query || rest->size() > 1) {
@@ -181,8 +169,9 @@ void serve_caller(AdminContext& context, const HttpRequest& http, const AdminTok
   }
   auto body = read_body(http.body);
   if (!body) return refuse(context.effects, http, 400, "the body must be one JSON object");
-  const AdminRequest request{http, std::string(rest->at("rest")), std::move(*query),
-                             std::move(*body), token};
+  const AdminRequest request{
+      http,  std::string(rest->at("rest")), std::move(*query), std::move(*body), identity.token,
+      caller};
   route->serve(context, request);
 }
 
@@ -191,9 +180,15 @@ void serve_caller(AdminContext& context, const HttpRequest& http, const AdminTok
 std::span<const AdminRoute> admin_routes() { return kRoutes; }
 
 bool serve_admin(AdminContext& context, const HttpRequest& http) {
-  const std::optional<AdminToken> token = find_caller(context, http);
-  if (!token) return false;
-  serve_caller(context, http, *token);
+  const std::string_view path = std::string_view(http.target).substr(0, http.target.find('?'));
+  const RouteMatch match = find_route(context, http.method, path);
+  Identity identity;
+  const bool open = match.route && match.route->access == Access::kOpen;
+  if (const auto refusal = open ? std::nullopt : identify(context, http, identity)) {
+    refuse(context.effects, http, refusal->status, refusal->why);
+    return false;
+  }
+  serve_caller(context, http, match, identity);
   return true;
 }
 

@@ -23,6 +23,8 @@
 #include "node/core/replica_config.h"
 #include "node/state/status.h"
 #include "node/state/wait.h"
+#include "slack/feature/caller.h"
+#include "slack/feature/context.h"
 #include "slack/text/form.h"
 
 namespace node {
@@ -49,26 +51,31 @@ struct AdminContext {
   std::function<void(const AdminRequest&, std::uint64_t seq, const WriteConcern& concern,
                      nlohmann::json body)>
       answer_when_held;
-  // The routes of Slack features, and the function that passes the request to its feature.
-  const std::vector<AdminRoute>& feature_routes;
-  std::function<void()> serve_feature;
+  // The routes beyond admin_routes(). One without a handler is passed to serve_feature.
+  const std::vector<AdminRoute>& more_routes;
+  std::function<void(const slack::Caller&)> serve_feature;
   AdminStreams& streams;
+  // Sends the reply once the linked peers have row `seq`, or after the reply hold.
+  std::function<void(std::uint64_t seq, HttpReply)> hold_reply;
+  std::function<std::string()> draw_secret;
+  std::function<slack::ClusterView()> cluster;
 };
 
 struct AdminRequest {
   const HttpRequest& http;
   std::string rest;  // Of the path, decoded, where the route's path ends with '/'.
   slack::Form query;
-  nlohmann::json body;  // An object; null where nothing was sent.
-  const AdminToken& token;
+  nlohmann::json body;      // An object; null where nothing was sent.
+  const AdminToken& token;  // Has no role unless the caller showed a bearer token.
+  const slack::Caller& caller;
 };
 
 using AdminHandler = void (*)(AdminContext& context, const AdminRequest& request);
 
 struct AdminRoute {
   std::string_view method;
-  std::string_view path;  // One that ends with '/' takes whatever follows, which is not empty.
-  AdminRole role = AdminRole::kOperator;
+  std::string_view path;  // A pattern for slack::match_path().
+  slack::Access access = slack::Access::kOperator;
   std::string_view what;  // For whoever asks what there is.
   AdminHandler serve;
 };

@@ -29,11 +29,9 @@ crdt::MvRegister token_of(std::string_view name) {
   return crdt::MvRegister(crdt::child_path(kToken, name));
 }
 
-AdminRole role_in(std::string_view text) {
-  for (const AdminRole role : {AdminRole::kReader, AdminRole::kOperator}) {
-    if (text == to_string(role)) return role;
-  }
-  return AdminRole::kNobody;
+// The tokens beside each store are named after their roles.
+bool is_local_name(std::string_view name) {
+  return name == to_string(AdminRole::kReader) || name == to_string(AdminRole::kOperator);
 }
 
 std::optional<TokenHash> hash_in(std::string_view hex) {
@@ -47,7 +45,7 @@ std::optional<TokenHash> hash_in(std::string_view hex) {
 // What a value under "token/<name>" says; nothing where a peer wrote what is no such thing.
 std::optional<AdminToken> token_in(std::string_view name, std::string_view value) {
   const std::size_t space = std::min(value.find(' '), value.size());
-  const AdminRole role = role_in(value.substr(0, space));
+  const AdminRole role = slack::role_named(value.substr(0, space));
   const auto hash = hash_in(value.substr(std::min(space + 1, value.size())));
   if (role == AdminRole::kNobody || !hash) return std::nullopt;
   return AdminToken{std::string(name), role, *hash};
@@ -76,7 +74,9 @@ std::set<std::string> names_in(const crdt::Document& grants) {
 // REQUIRES a name of names_in().
 json row_of(const crdt::Document& grants, const std::string& name) {
   AdminRole role = AdminRole::kNobody;
-  for (const AdminToken& token : tokens_of(grants, name)) role = std::max(role, token.role);
+  for (const AdminToken& token : tokens_of(grants, name)) {
+    if (role != AdminRole::kOperator) role = token.role;
+  }
   const crdt::MvRegister granted = token_of(name);
   return {{"name", name},
           {"role", to_string(role)},
@@ -98,7 +98,7 @@ std::vector<Given> ways_to(const crdt::Document& grants, const crdt::Leaf& token
   std::vector<std::string> left;
   const auto follow = [&](const crdt::Leaf& leaf) {
     const std::string& by = leaf.stamp.author;
-    if (role_in(by) != AdminRole::kNobody) return;
+    if (is_local_name(by)) return;
     ways.push_back({by, leaf.dot});
     if (is_name(by) && known.insert(by).second) left.push_back(by);
   };
@@ -177,13 +177,13 @@ struct Fault {
 
 std::optional<Fault> fault_of_grant(const json& body, const crdt::Document& grants, bool revoked) {
   const std::string name = text_in(body, "name");
-  if (!is_name(name) || role_in(name) != AdminRole::kNobody) {
+  if (!is_name(name) || is_local_name(name)) {
     return Fault{400,
                  "a name has up to 64 letters, digits, dots, dashes and underscores, and is not "
-                 "that of a role"};
+                 "\"reader\" or \"operator\""};
   }
-  if (role_in(text_in(body, "role")) == AdminRole::kNobody) {
-    return Fault{400, "\"role\" is \"reader\", who may look, or \"operator\", who may everything"};
+  if (slack::role_named(text_in(body, "role")) == AdminRole::kNobody) {
+    return Fault{400, R"("role" is "reader", "responder", "alerts" or "operator")"};
   }
   if (!hash_in(text_in(body, "hash"))) {
     return Fault{400, "\"hash\" is that of the token, 64 hexadecimal digits"};

@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 
+#include "node/config/base_url.h"
 #include "node/config/files.h"
 #include "node/config/reader.h"
 #include "node/config/sections.h"
@@ -69,7 +70,10 @@ class Loader {
       load_admin(admin);
     } else {
       root_.record("admin.listen", config.admin_listen);
+      root_.record("admin.public_url", "");
     }
+    std::string& console_url = config.replica.app.console_url;
+    if (console_url.empty()) console_url = "http://" + config.admin_listen;
     load_peers_section(peers, files_, config);
     load_limits(limits);
     load_log(log);
@@ -89,7 +93,12 @@ class Loader {
 
   void load_admin(ConfigReader admin) {
     config.admin_listen = admin.address("listen");
+    const std::string public_url = admin.trimmed_or("public_url", "");
     admin.refuse_unknown();
+    if (public_url.empty()) return;
+    const auto url = parse_base_url(public_url);
+    if (!url) return admin.fail("public_url", url.error().message);
+    config.replica.app.console_url = url->text;
   }
 
   void load_personas(ConfigReader section) {

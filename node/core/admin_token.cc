@@ -15,18 +15,6 @@ constexpr std::size_t kSecretBytes = 32;
 
 }  // namespace
 
-std::string_view to_string(AdminRole role) {
-  switch (role) {
-    case AdminRole::kNobody:
-      return "nobody";
-    case AdminRole::kReader:
-      return "reader";
-    case AdminRole::kOperator:
-      return "operator";
-  }
-  CHECK(false);
-}
-
 std::string draw_token(crdt::Rng& rng, std::string_view name) {
   std::array<std::uint8_t, kSecretBytes> secret{};
   rng.fill(secret);

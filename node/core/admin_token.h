@@ -14,13 +14,11 @@
 #include <vector>
 
 #include "crdt/base/rng.h"
+#include "slack/feature/caller.h"
 
 namespace node {
 
-// In the order of what they may do.
-enum class AdminRole : std::uint8_t { kNobody, kReader, kOperator };
-
-[[nodiscard]] std::string_view to_string(AdminRole role);
+using AdminRole = slack::Role;
 
 using TokenHash = std::array<std::uint8_t, 32>;
 

@@ -26,6 +26,7 @@ void Effects::append(Effects&& other) {
   move_behind(dials, other.dials);
   move_behind(calls, other.calls);
   move_behind(pictures, other.pictures);
+  move_behind(posts, other.posts);
   move_behind(samples, other.samples);
   move_behind(notices, other.notices);
   new_run = new_run || other.new_run;

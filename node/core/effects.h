@@ -84,6 +84,14 @@ struct PictureCall {
   bool operator==(const PictureCall&) const = default;
 };
 
+// Answered by one PostAnswer.
+struct PostCall {
+  ApiCallId call;
+  slack::WebPost request;
+
+  bool operator==(const PostCall&) const = default;
+};
+
 enum class Level { kDebug, kInfo, kWarning, kError };
 
 // A fact for the log.
@@ -103,6 +111,7 @@ struct Effects {
   std::vector<Dial> dials;
   std::vector<ApiCall> calls;
   std::vector<PictureCall> pictures;
+  std::vector<PostCall> posts;
   std::vector<slack::Sample> samples;
   std::vector<Notice> notices;
   bool new_run = false;  // Once these are performed, another Replica is to take over this store.

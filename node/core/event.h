@@ -14,6 +14,7 @@
 #include "crdt/base/instant.h"
 #include "gossip/protocol/link_id.h"
 #include "slack/feature/picture.h"
+#include "slack/feature/web_post.h"
 
 namespace node {
 
@@ -61,6 +62,9 @@ struct HttpRequest {
   std::string cookie{};                 // All Cookie headers, joined by "; ".
   bool retry = false;                   // X-Slack-Retry-Num is 1 or more.
   std::string last_event_id{};          // The Last-Event-ID header, or empty.
+  std::string idempotency_key{};        // The Idempotency-Key header, or empty.
+  std::string origin{};                 // The Origin header, or empty.
+  bool csrf = false;                    // X-Muster-CSRF is present.
 
   bool operator==(const HttpRequest&) const = default;
 };
@@ -131,6 +135,14 @@ struct PictureAnswer {
   bool operator==(const PictureAnswer&) const = default;
 };
 
+// The result of a PostCall.
+struct PostAnswer {
+  ApiCallId call;
+  slack::WebPostResult result;
+
+  bool operator==(const PostAnswer&) const = default;
+};
+
 // How the running settings relate to the configuration file.
 struct ReloadStatus {
   std::string file;                           // The configuration's absolute path.
@@ -179,6 +191,6 @@ struct BatchEnd {
 
 using Event =
     std::variant<HttpRequest, HttpGone, LinkOpened, LinkBytes, LinkClosed, DialFailed, ApiAnswer,
-                 Wake, SystemFacts, Draining, BatchEnd, PictureAnswer, StreamDrained>;
+                 Wake, SystemFacts, Draining, BatchEnd, PictureAnswer, StreamDrained, PostAnswer>;
 
 }  // namespace node

@@ -18,6 +18,8 @@ std::string_view reason_of(int status) {
   switch (status) {
     case 200:
       return "OK";
+    case 201:
+      return "Created";
     case 202:
       return "Accepted";
     case 204:
@@ -89,6 +91,7 @@ void append_head(std::string& out, const HttpHead& head) {
   out += head.date;
   // Answers show what is true now, and to one person.
   out += "\r\nCache-Control: no-store";
+  if (!head.content_type.empty()) out += "\r\nX-Content-Type-Options: nosniff";
   for (const auto& [name, value] : head.extra) {
     if (is_safe_header(name, value)) out.append("\r\n").append(name).append(": ").append(value);
   }

@@ -52,6 +52,10 @@ class Sink final : public http::basic_parser<true> {
     } else if (field == http::field::cookie && !is_header_done()) {
       if (!request.cookie.empty()) request.cookie += "; ";
       request.cookie.append(value.data(), value.size());
+    } else if (field == http::field::origin) {
+      request.origin = value;
+    } else if (field == http::field::unknown && iequals(name, "Idempotency-Key")) {
+      request.idempotency_key = value;
     } else if (field == http::field::expect) {
       expects_continue = iequals(value, "100-continue");
     } else if (field == http::field::unknown && iequals(name, "Last-Event-ID")) {
@@ -65,6 +69,8 @@ class Sink final : public http::basic_parser<true> {
         request.retry = crdt::number_in<std::uint64_t>(value).value_or(0) > 0;
       } else if (iequals(name, "X-Muster-Balanced")) {
         request.balanced = true;
+      } else if (iequals(name, "X-Muster-CSRF")) {
+        request.csrf = true;
       }
     }
   }

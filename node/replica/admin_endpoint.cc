@@ -5,7 +5,9 @@
 #include "crdt/base/check.h"
 #include "crdt/base/deadline.h"
 #include "node/admin/api.h"
+#include "node/replica/slack_calls.h"
 #include "node/state/retention.h"
+#include "node/web/routes.h"
 #include "slack/text/exact_json.h"
 
 namespace node {
@@ -15,6 +17,11 @@ namespace {
 constexpr std::size_t kPendingMax = 256;
 
 }  // namespace
+
+AdminEndpoint::AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes, HeldReplies& held)
+    : core_(core), routes_(routes), held_(held), more_routes_(routes.admin_routes()) {
+  more_routes_.insert(more_routes_.end(), web_routes().begin(), web_routes().end());
+}
 
 crdt::Result<std::uint64_t> AdminEndpoint::apply(const crdt::Change& change) {
   if (const auto unfit = core_.why_unfit(); !unfit.empty()) return crdt::Error(std::string(unfit));
@@ -39,19 +46,23 @@ void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
     if (core_.peer && concern.peers > 1) core_.peer->inquire(now.steady, seq);
     pending_.push_back({seq, concern, until, request.http.exchange, std::move(body)});
   };
-  AdminContext context{now,
-                       core_.config,
-                       core_.repository,
-                       core_.peer ? &*core_.peer : nullptr,
-                       core_.effects,
-                       std::move(status),
-                       slack_time(core_.slack_clock, now),
-                       core_.why_unfit(),
-                       [this](const crdt::Change& change) { return apply(change); },
-                       answer_when_held,
-                       routes_.admin_routes(),
-                       [&] { routes_.serve(http); },
-                       streams_};
+  AdminContext context{
+      now,
+      core_.config,
+      core_.repository,
+      core_.peer ? &*core_.peer : nullptr,
+      core_.effects,
+      std::move(status),
+      slack_time(core_.slack_clock, now),
+      core_.why_unfit(),
+      [this](const crdt::Change& change) { return apply(change); },
+      answer_when_held,
+      more_routes_,
+      [&](const slack::Caller& caller) { routes_.serve(http, caller); },
+      streams_,
+      [this](std::uint64_t seq, HttpReply reply) { held_.send_after(seq - 1, std::move(reply)); },
+      [this] { return core_.draw_secret(); },
+      [this] { return cluster_view(core_); }};
   if (serve_admin(context, http)) return;
   ++core_.counters.admin_refused;
   core_.note(Level::kWarning, http.uuid, "refused a request at the admin address: no known token");

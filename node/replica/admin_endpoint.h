@@ -16,7 +16,7 @@ namespace node {
 
 class AdminEndpoint {
  public:
-  AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes) : core_(core), routes_(routes) {}
+  AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes, HeldReplies& held);
 
   void serve(const crdt::Now& now, const HttpRequest& http, std::function<Status()> status);
   void cancel(ExchangeId exchange);
@@ -41,6 +41,8 @@ class AdminEndpoint {
 
   ReplicaCore& core_;
   FeatureRoutes& routes_;
+  HeldReplies& held_;
+  std::vector<AdminRoute> more_routes_;
   std::vector<Pending> pending_;
   AdminStreams streams_{core_.repository, core_.config, core_.effects};
 };

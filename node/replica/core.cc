@@ -8,6 +8,7 @@
 #include "crdt/base/planted.h"
 #include "crdt/base/seed.h"
 #include "crdt/repository/keyspace.h"
+#include "gossip/crypto/noise_keys.h"
 #include "gossip/crypto/secret_mark.h"
 #include "node/state/records.h"
 #include "slack/incident/model/events.h"
@@ -17,6 +18,7 @@ namespace node {
 ReplicaCore::ReplicaCore(ReplicaConfig settings, crdt::Rng& rng, crdt::Transaction& txn)
     : config(std::move(settings)),
       repository([this](const crdt::Record& record) { on_insert(record); }, origin_of) {
+  crdt::Rng(rng).fill(secret_key_);
   while (self.value == 0) self.value = rng.next();
   if (crdt::planted(crdt::Bug::kIdPerStore)) self.value = config.letter;
   repository.use(txn);
@@ -47,6 +49,14 @@ crdt::Result<crdt::Repository::Outcome> ReplicaCore::commit(const crdt::Change& 
   auto outcome = repository.apply(change);
   if (outcome && outcome->seq != 0) peer->push(outcome->seq, change);
   return outcome;
+}
+
+// The wall time separates secrets drawn before and after a VM snapshot rollback.
+std::string ReplicaCore::draw_secret() {
+  const std::string input = std::string(gossip::view_of(secret_key_)) +
+                            crdt::big_endian(++secrets_drawn_) +
+                            std::to_string(now.wall.time_since_epoch().count());
+  return crdt::to_hex(gossip::view_of(hash_token(input)));
 }
 
 void ReplicaCore::on_insert(const crdt::Record& record) {

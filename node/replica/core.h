@@ -35,6 +35,9 @@ struct ReplicaCore {
   // Returns why operators and background work may not make changes here, or "" if they may.
   [[nodiscard]] std::string_view why_unfit() const;
 
+  // Returns 64 hexadecimal digits that nobody can guess.
+  [[nodiscard]] std::string draw_secret();
+
   void reply(const HttpRequest& to, int status, std::string body,
              std::string_view content_type = kJson);
   void refuse_method(const HttpRequest& to, std::string_view allowed);
@@ -53,6 +56,9 @@ struct ReplicaCore {
 
  private:
   void on_insert(const crdt::Record& record);
+
+  crdt::Rng::Seed secret_key_{};
+  std::uint64_t secrets_drawn_ = 0;
 };
 
 }  // namespace node

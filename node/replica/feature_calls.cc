@@ -67,4 +67,14 @@ void FeatureCalls::complete(const PictureAnswer& answer) {
   if (const auto entry = pictures_.extract(answer.call)) entry.mapped()(answer.outcome);
 }
 
+void FeatureCalls::post(slack::WebPost request, slack::OnPosted on_result) {
+  const ApiCallId id = calls_.draw_id();
+  core_.effects.posts.push_back({id, std::move(request)});
+  posts_.emplace(id, std::move(on_result));
+}
+
+void FeatureCalls::complete(const PostAnswer& answer) {
+  if (const auto entry = posts_.extract(answer.call)) entry.mapped()(answer.result);
+}
+
 }  // namespace node

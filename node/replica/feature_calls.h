@@ -1,5 +1,5 @@
 // One feature's outbound work: selects the bot token for each call, queues the calls that may wait
-// for the rate limiter, and routes converted pictures back.
+// for the rate limiter, and routes the results of pictures and posts back.
 #pragma once
 
 #include <list>
@@ -26,9 +26,11 @@ class FeatureCalls {
                  slack::OnCallResult on_result);
   void convert_picture(const std::string& installation, slack::PictureJob job,
                        slack::OnPicture on_result);
+  void post(slack::WebPost request, slack::OnPosted on_result);
 
   // Ignores answers to other features' calls.
   void complete(const PictureAnswer& answer);
+  void complete(const PostAnswer& answer);
   // Sends or fails waiting calls. Returns when to call it again.
   [[nodiscard]] std::optional<crdt::Instant> flush();
 
@@ -45,6 +47,7 @@ class FeatureCalls {
   slack::TokenStore tokens_;
   std::list<Waiting> waiting_;
   std::map<ApiCallId, slack::OnPicture> pictures_;
+  std::map<ApiCallId, slack::OnPosted> posts_;
 };
 
 }  // namespace node

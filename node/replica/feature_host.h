@@ -59,6 +59,7 @@ class FeatureHost final : private slack::FeatureContext {
                                 const slack::RequestOrigin& origin) override;
   bool commit(const crdt::Change& change) override;
   crdt::RequestId unique_id() override;
+  std::string draw_secret() override { return core_.draw_secret(); }
   crdt::Instant next_call_at(const slack::CallTarget& target) const override;
   bool call(const slack::CallTarget& target, std::string arguments,
             slack::OnCallResult on_result) override;
@@ -66,6 +67,9 @@ class FeatureHost final : private slack::FeatureContext {
                  slack::OnCallResult on_result) override;
   void convert_picture(const std::string& installation, slack::PictureJob job,
                        slack::OnPicture on_result) override;
+  void post(slack::WebPost request, slack::OnPosted on_result) override {
+    calls_.post(std::move(request), std::move(on_result));
+  }
   bool owns(std::string_view key) const override;
   bool all_peers_support(std::uint16_t version) const override;
   std::uint64_t log_head() const override { return core_.repository.head(); }

@@ -9,23 +9,22 @@ FeatureRoutes::FeatureRoutes(ReplicaCore& core, const FeatureHosts& hosts, HeldR
   for (const auto& host : hosts) {
     for (const slack::Route& route : host->manifest().routes) {
       if (route.access == slack::Access::kPublic) continue;
-      const auto role =
-          route.access == slack::Access::kReader ? AdminRole::kReader : AdminRole::kOperator;
-      admin_routes_.push_back({route.method, route.path, role, route.description, nullptr});
+      admin_routes_.push_back({route.method, route.path, route.access, route.description, nullptr});
     }
   }
 }
 
-bool FeatureRoutes::serve(const HttpRequest& http) {
+bool FeatureRoutes::serve(const HttpRequest& http, const slack::Caller& caller) {
   const auto path = std::string_view(http.target).substr(0, http.target.find('?'));
   std::string_view allowed;
   for (const auto& host : hosts_) {
     for (const slack::Route& route : host->manifest().routes) {
       const bool is_public = route.access == slack::Access::kPublic;
-      if (!route.matches(path) || is_public != (http.listener == Listener::kPublic)) continue;
+      if (!slack::match_path(route.path, path) || is_public != (http.listener == Listener::kPublic))
+        continue;
       allowed = route.method;
       if (route.method != http.method) continue;
-      dispatch(*host, route, http);
+      dispatch(*host, route, http, caller);
       return true;
     }
   }
@@ -33,8 +32,8 @@ bool FeatureRoutes::serve(const HttpRequest& http) {
   return !allowed.empty();
 }
 
-void FeatureRoutes::dispatch(FeatureHost& host, const slack::Route& route,
-                             const HttpRequest& http) {
+void FeatureRoutes::dispatch(FeatureHost& host, const slack::Route& route, const HttpRequest& http,
+                             const slack::Caller& caller) {
   const auto respond = [this, exchange = http.exchange,
                         head = core_.repository.head()](slack::RouteResponse response) {
     held_.send_after(head, {exchange, response.status, response.content_type,
@@ -53,7 +52,7 @@ void FeatureRoutes::dispatch(FeatureHost& host, const slack::Route& route,
   if (!query) return respond(slack::error_response(400, "invalid query: " + query.error().message));
   host.serve(http.uuid,
              {route, *query, bearer_token(http.authorization), http.cookie, http.body,
-              path.substr(route.path.size())},
+              slack::match_path(route.path, path).value(), caller, http.idempotency_key},
              respond);
 }
 

@@ -18,10 +18,11 @@ class FeatureRoutes {
 
   // Returns false, without replying, if no feature has the path on the request's listener.
   // REQUIRES that the admin API has authorized a request on the admin listener.
-  bool serve(const HttpRequest& http);
+  bool serve(const HttpRequest& http, const slack::Caller& caller = {});
 
  private:
-  void dispatch(FeatureHost& host, const slack::Route& route, const HttpRequest& http);
+  void dispatch(FeatureHost& host, const slack::Route& route, const HttpRequest& http,
+                const slack::Caller& caller);
 
   ReplicaCore& core_;
   const FeatureHosts& hosts_;

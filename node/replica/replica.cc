@@ -98,6 +98,10 @@ class Replica::Impl {
     for (const auto& host : features_) host->calls().complete(answer);
   }
 
+  void on(const Now&, const PostAnswer& answer) {
+    for (const auto& host : features_) host->calls().complete(answer);
+  }
+
   void on(const Now& now, const Wake&) {
     if (core_.peer) core_.peer->wake(now.steady);
     retention_.tick(now);
@@ -181,7 +185,7 @@ class Replica::Impl {
   RequestRouter router_{core_, features_, held_};
   SlackEndpoint slack_{core_, router_};
   FeatureRoutes routes_{core_, features_, held_};
-  AdminEndpoint admin_{core_, routes_};
+  AdminEndpoint admin_{core_, routes_, held_};
   Health health_{core_, began_};
   Retention retention_{core_, began_};
   StatusReporter reporter_{core_};

@@ -20,6 +20,7 @@
 #include "slack/feature/sample.h"
 #include "slack/feature/settings.h"
 #include "slack/feature/vault.h"
+#include "slack/feature/web_post.h"
 #include "slack/inbound/request.h"
 #include "slack/outbound/web_api.h"
 
@@ -107,6 +108,8 @@ class FeatureContext {
               const std::function<void(crdt::Edit&)>& write);
   // Returns an id that no peer has used before.
   [[nodiscard]] virtual crdt::RequestId unique_id() = 0;
+  // Returns 64 hexadecimal digits that nobody can guess.
+  [[nodiscard]] virtual std::string draw_secret() = 0;
 
   // Returns the earliest time at which the shared rate limiter admits the call.
   [[nodiscard]] virtual crdt::Instant next_call_at(const CallTarget& target) const = 0;
@@ -119,6 +122,8 @@ class FeatureContext {
                          OnCallResult on_result) = 0;
   virtual void convert_picture(const std::string& installation, PictureJob job,
                                OnPicture on_result) = 0;
+  // Sends one request, at most once, without a rate limit.
+  virtual void post(WebPost request, OnPosted on_result) = 0;
 
   // Whether this peer should do the work named by `key` now. Each side of a partition has an
   // owner, so the work must tolerate being done twice.

@@ -3,11 +3,13 @@
 
 #include <functional>
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "slack/feature/caller.h"
 #include "slack/text/form.h"
 
 namespace slack {
@@ -15,22 +17,21 @@ namespace slack {
 inline constexpr std::string_view kInstallPath = "/slack/install";
 inline constexpr std::string_view kOAuthCallbackPath = "/slack/oauth/callback";
 
-enum class Access {
-  kPublic,    // On the Slack listener. The feature authenticates the caller.
-  kReader,    // On the admin listener, with any token.
-  kOperator,  // On the admin listener, with an operator's token.
-};
+inline constexpr std::string_view kApiPrefix = "/api/v1/";
+
+// Matches a path against a pattern, and returns the parts that the pattern leaves open, not decoded.
+//
+//   "/a/{}/b"  takes any non-empty segment in place of "{}"
+//   "/a/"      takes any longer path
+//   "/a/*"     does the same, and also takes "/a/"
+[[nodiscard]] std::optional<std::vector<std::string_view>> match_path(std::string_view pattern,
+                                                                      std::string_view path);
 
 struct Route {
   std::string_view method;
-  std::string_view path;  // If it ends with '/', it takes any longer path.
+  std::string_view path;  // A pattern for match_path().
   Access access = Access::kOperator;
   std::string_view description{};  // Shown in the admin API's index.
-
-  [[nodiscard]] bool matches(std::string_view asked) const {
-    return path.ends_with('/') ? asked.size() > path.size() && asked.starts_with(path)
-                               : asked == path;
-  }
 };
 
 // Valid only during Feature::serve().
@@ -40,7 +41,9 @@ struct RouteRequest {
   std::string_view bearer_token;
   std::string_view cookies;
   std::string_view body;
-  std::string_view rest{};  // What follows the route's path, not decoded.
+  std::vector<std::string_view> parts{};  // The result of match_path().
+  Caller caller{};                        // Has no role on a public route.
+  std::string_view idempotency_key{};
 };
 
 struct RouteResponse {
@@ -52,7 +55,7 @@ struct RouteResponse {
 
 using Respond = std::function<void(RouteResponse)>;
 
-[[nodiscard]] RouteResponse json_response(const nlohmann::json& body);
+[[nodiscard]] RouteResponse json_response(const nlohmann::json& body, int status = 200);
 // The body is {"error": message}.
 [[nodiscard]] RouteResponse error_response(int status, std::string_view message);
 

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <set>
 #include <string>
+#include <vector>
 
 namespace slack {
 
@@ -13,6 +14,17 @@ struct PersonaSettings {
   std::size_t dead_letter_size = 1'000;  // Per workspace.
   // How often each connected user's profile is read to find missed events.
   std::chrono::seconds sweep_every{900};
+};
+
+// A receiver of outgoing webhooks.
+struct WebhookEndpoint {
+  std::string name;
+  std::string url;
+  std::vector<std::string> secrets{};  // Decoded. Each signs every request.
+  std::vector<std::string> events{};   // Event types or patterns. Empty selects all.
+  bool include_private = false;        // Whether it also gets the events of private incidents.
+
+  bool operator==(const WebhookEndpoint&) const = default;
 };
 
 struct AppSettings {
@@ -26,6 +38,8 @@ struct AppSettings {
   // the workspace of the configured bot token may install it.
   std::set<std::string> workspaces;
   PersonaSettings personas;
+  std::string console_url;  // Where browsers reach the admin listener. Without a trailing slash.
+  std::vector<WebhookEndpoint> webhooks;
 
   [[nodiscard]] bool oauth() const { return !client_id.empty(); }
   [[nodiscard]] bool lists(const std::string& team, const std::string& enterprise) const {

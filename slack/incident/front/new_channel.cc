@@ -1,50 +1,25 @@
 #include "slack/incident/front/new_channel.h"
 
-#include "slack/feature/packed.h"
 #include "slack/incident/change/apply.h"
+#include "slack/incident/change/channel_request.h"
 #include "slack/incident/change/lifecycle.h"
 #include "slack/incident/front/respond.h"
 #include "slack/incident/view/change_reply.h"
 #include "slack/incident/view/phrases.h"
-#include "slack/outbound/mrkdwn.h"
-#include "slack/text/ascii.h"
 
 namespace slack::incident {
-namespace {
-
-// "inc-2026-03-01-checkout-is-down-3f2a". The ending makes it unique. Slack allows 80 characters.
-std::string new_channel_name(const Session& session, const Declare& declare) {
-  constexpr std::size_t kSlugCharsMax = 40;
-  std::string slug;
-  for (const char c : to_lower(plain_text(declare.title))) {
-    if (slug.size() == kSlugCharsMax) break;
-    if (is_lower(c) || is_digit(c)) {
-      slug += c;
-    } else if (!slug.empty() && slug.back() != '-') {
-      slug += '-';
-    }
-  }
-  if (!slug.empty() && slug.back() != '-') slug += '-';
-  const SlashCommand& sender = session.sender();
-  return session.situation().settings.channel_prefix + utc_text(sender.signed_at).substr(0, 10) +
-         '-' + slug + to_string(sender.id).substr(0, 4);
-}
-
-}  // namespace
 
 std::optional<Question> store_new_incident(Session& session, const Declare& declare) {
   const SlashCommand& sender = session.sender();
   Situation situation = session.situation();
   situation.id = ChannelId::placeholder(sender.installation(), sender.id);
-  const ChannelRequest request{new_channel_name(session, declare),
-                               declare.place == Place::kNewPrivateChannel, sender.user_id,
-                               sender.team_id, sender.enterprise_id};
   return commit_draft(session.context(), situation, {sender.id, sender.user_id, sender.signed_at},
                       [&](Draft& draft) {
                         // Its marker has expired if it is declared.
                         if (!draft.document().empty()) return;
                         declare_incident(draft, declare);
-                        draft.edit().write(kWantedPath, pack(request));
+                        request_channel(draft, declare.place == Place::kNewPrivateChannel,
+                                        sender.tenant());
                       });
 }
 
@@ -63,7 +38,10 @@ Outcome declare_in_new_channel(Session& session, const Declare& declare) {
   outcome.timeline_entry.clear();  // It has the title, which may be private.
   const std::string channel =
       std::string(declare.place == Place::kNewChannel ? "the public" : "the private") +
-      " channel #" + new_channel_name(session, declare);
+      " channel #" +
+      new_channel_name(session.situation().settings,
+                       ChannelId::placeholder({}, session.sender().id), declare.title,
+                       session.sender().signed_at);
   outcome.reply =
       reply_with("You declared the incident. " +
                  (calls_slack ? "I'm creating " + channel + " and will invite you."

@@ -190,6 +190,7 @@ enum class Report {
   kPlaybooks,
   kSettings,
   kHealth,
+  kWebLink,  // A personal link to the console.
 };
 
 struct Show {

@@ -19,6 +19,10 @@ inline constexpr std::string_view kChannelKeyPrefix = "channel/";
 inline constexpr std::string_view kBoardKeyPrefix = "board/";
 inline constexpr std::string_view kNoticeKeyPrefix = "notice/";
 
+// Stands for the installation in the name of an incident that began outside Slack. Slack may be
+// down then, and peers must agree on the name without asking it.
+inline constexpr std::string_view kDefaultWorkspace = "default";
+
 struct ChannelId {
   std::string installation;
   std::string channel;

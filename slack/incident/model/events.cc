@@ -20,7 +20,7 @@ struct EventInfo {
 };
 
 // Indexed by EventType.
-constexpr std::array<EventInfo, 33> kEventInfo{{
+constexpr std::array<EventInfo, 36> kEventInfo{{
     {"task.added"},
     {"task.edited", FieldKind::kText},
     {"task.status_changed", FieldKind::kStatus},
@@ -54,8 +54,11 @@ constexpr std::array<EventInfo, 33> kEventInfo{{
     {"message.deleted"},
     {"incident.declared_elsewhere"},
     {"conflict.settled"},
+    {"alert.fired"},
+    {"alert.resolved"},
+    {"alert.capped"},
 }};
-static_assert(kEventInfo.size() == static_cast<std::size_t>(EventType::kConflictSettled) + 1);
+static_assert(kEventInfo.size() == static_cast<std::size_t>(EventType::kAlertsCapped) + 1);
 
 auto texts_of(auto& event) {
   return std::array{&event.task,   &event.label, &event.subject,

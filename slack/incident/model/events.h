@@ -50,6 +50,9 @@ enum class EventType {
   kMessageDeleted,
   kDeclaredElsewhere,
   kConflictSettled,
+  kAlertFired,
+  kAlertResolved,
+  kAlertsCapped,
 };
 
 // Such as "task.added".

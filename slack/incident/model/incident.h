@@ -34,8 +34,8 @@ inline constexpr std::string_view kWantedPath = "i/wanted";
 struct ChannelRequest {
   std::string name;
   bool is_private = false;
-  std::string user;  // Who declared the incident.
-  std::string team;
+  std::string user;  // Who declared the incident, or "" if that was no Slack user.
+  std::string team;  // Empty for the default workspace.
   std::string enterprise;
 
   static auto fields(auto& self) {

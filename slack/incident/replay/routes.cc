@@ -132,7 +132,7 @@ void serve_model_route(FeatureContext& context, ReadModels& models, const RouteR
   if (request.route.path == kModelListPath) {
     return respond(list_models(models, **catalog, format == "csv"));
   }
-  const DeclaredModel* model = (*catalog)->find(request.rest);
+  const DeclaredModel* model = (*catalog)->find(request.parts.at(0));
   if (model == nullptr) {
     const std::string names = comma_list((*catalog)->models, &DeclaredModel::name);
     return respond(error_response(404, "there is no such model; the models are " + names));

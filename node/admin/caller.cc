@@ -1,0 +1,83 @@
+#include "node/admin/caller.h"
+
+#include <algorithm>
+
+#include "node/admin/grants.h"
+#include "slack/feature/route.h"
+
+namespace node {
+namespace {
+
+constexpr std::string_view kGrantsUnknown =
+    "this peer cannot check granted tokens or sign-ins at the moment; use operator.token or "
+    "reader.token from its data folder, or ask another peer";
+
+std::optional<AccessRefusal> identify_session(AdminContext& context, const HttpRequest& http,
+                                              const slack::Credential& cookie, Identity& identity) {
+  if (!knows_grants(context)) return AccessRefusal{503, std::string(kGrantsUnknown)};
+  const auto document = context.repository.copy_of(cookie.key());
+  if (!document) return AccessRefusal{503, document.error().message};
+  const auto session = find_sign_in(*document, slack::SignInKind::kSession, cookie.secret,
+                                    context.slack_now.value_or(context.now.wall));
+  if (!session || !token_still_granted(context, *session)) {
+    return AccessRefusal{401,
+                         "this sign-in has ended, or has not reached this peer; sign in again"};
+  }
+  if (http.method != "GET" && !http.csrf) return AccessRefusal{403, std::string(kCsrfRefusal)};
+  identity.caller = session->caller;
+  return std::nullopt;
+}
+
+}  // namespace
+
+bool token_still_granted(AdminContext& context, const slack::SignIn& session) {
+  if (session.token_hash.empty()) return true;
+  AdminToken token{session.caller.name, session.caller.role};
+  if (session.token_hash.size() != token.hash.size()) return false;
+  std::ranges::copy(session.token_hash, token.hash.begin());
+  return is_granted(context.repository, token);
+}
+
+bool knows_grants(AdminContext& context) {
+  return context.unfit.empty() && context.repository.document(std::string(kGrantsKey)).has_value();
+}
+
+std::optional<AdminToken> find_valid_token(AdminContext& context, std::string_view authorization) {
+  if (const AdminToken* own = find_token(authorization, context.config.admin_tokens)) return *own;
+  return knows_grants(context) ? find_granted(context.repository, authorization) : std::nullopt;
+}
+
+std::optional<slack::Credential> session_credential(const HttpRequest& http) {
+  const std::string cookies = "; " + http.cookie;
+  const std::string start = "; " + std::string(kSessionCookie) + '=';
+  const std::size_t at = cookies.find(start);
+  if (at == std::string::npos) return std::nullopt;
+  const std::string_view rest = std::string_view(cookies).substr(at + start.size());
+  return slack::Credential::parse(rest.substr(0, rest.find(';')));
+}
+
+std::optional<AccessRefusal> identify(AdminContext& context, const HttpRequest& http,
+                                      Identity& identity) {
+  const bool versioned = http.target.starts_with(slack::kApiPrefix);
+  if (bearer_token(http.authorization).empty()) {
+    const auto cookie = versioned ? session_credential(http) : std::nullopt;
+    if (cookie) return identify_session(context, http, *cookie, identity);
+    return AccessRefusal{401,
+                         "this needs a token: send \"Authorization: Bearer TOKEN\" with "
+                         "operator.token or reader.token from the peer's data folder, or with a "
+                         "token from muster admins grant"};
+  }
+  if (const auto token = find_valid_token(context, http.authorization)) {
+    identity = {*token, {token->role, token->name}};
+    return std::nullopt;
+  }
+  // Alert sources and load balancers retry a 503 at once. The older routes keep their status.
+  if (!knows_grants(context))
+    return AccessRefusal{versioned ? 503 : 401, std::string(kGrantsUnknown)};
+  return AccessRefusal{401,
+                       "this peer does not know this token; it knows those in operator.token and "
+                       "reader.token in its data folder, and those that were granted and not "
+                       "revoked (muster admins list)"};
+}
+
+}  // namespace node

@@ -1,0 +1,45 @@
+// Authenticates requests to the admin listener, by bearer token or by session cookie.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "node/admin/api.h"
+#include "slack/feature/sign_in.h"
+
+namespace node {
+
+inline constexpr std::string_view kSessionCookie = "muster_session";
+
+struct Identity {
+  AdminToken token{};  // Has no role if the caller showed a cookie, or nothing.
+  slack::Caller caller{};
+};
+
+struct AccessRefusal {
+  int status = 0;
+  std::string why;
+};
+
+// Returns the token that an Authorization header holds, if it is valid. A peer that may lack recent
+// revocations accepts only its local tokens.
+[[nodiscard]] std::optional<AdminToken> find_valid_token(AdminContext& context,
+                                                         std::string_view authorization);
+// Whether this peer knows who has been granted or refused access.
+[[nodiscard]] bool knows_grants(AdminContext& context);
+
+// A session that began with a granted token ends when that token is revoked.
+[[nodiscard]] bool token_still_granted(AdminContext& context, const slack::SignIn& session);
+[[nodiscard]] std::optional<slack::Credential> session_credential(const HttpRequest& http);
+
+// Fills in `identity`, or returns why the request is refused. Cookies count only below
+// slack::kApiPrefix, and only without an Authorization header.
+[[nodiscard]] std::optional<AccessRefusal> identify(AdminContext& context, const HttpRequest& http,
+                                                    Identity& identity);
+
+// A page of another origin cannot set a custom header, because this server allows no CORS.
+inline constexpr std::string_view kCsrfRefusal =
+    "a request that uses or sets the session cookie needs the header X-Muster-CSRF";
+
+}  // namespace node

@@ -1,0 +1,61 @@
+#include "node/web/routes.h"
+
+#include <array>
+
+#include "node/web/embedded.h"
+#include "node/web/sessions.h"
+
+namespace node {
+namespace {
+
+using slack::Access;
+
+constexpr std::string_view kConsolePolicy =
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
+    "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+void send_file(AdminContext& context, const AdminRequest& request, std::string_view path) {
+  const EmbeddedFile* file = find_file(console_files(), path);
+  if (file == nullptr) return refuse(context, request, 404, "the console has no such file");
+  context.effects.replies.push_back({request.http.exchange,
+                                     200,
+                                     media_type_of(*file),
+                                     std::string(file->content),
+                                     false,
+                                     {{"Content-Security-Policy", std::string(kConsolePolicy)},
+                                      {"Referrer-Policy", "same-origin"}}});
+}
+
+void serve_console(AdminContext& context, const AdminRequest& request) {
+  send_file(context, request, request.rest.empty() ? "index.html" : request.rest);
+}
+
+void serve_openapi(AdminContext& context, const AdminRequest& request) {
+  send_file(context, request, "openapi.yaml");
+}
+
+void redirect_to_console(AdminContext& context, const AdminRequest& request) {
+  context.effects.replies.push_back(
+      {request.http.exchange, 302, "text/plain", "", false, {{"Location", "ui/"}}});
+}
+
+constexpr std::array kWebRoutes{
+    AdminRoute{"GET", "/ui", Access::kOpen, "Redirect to the console", redirect_to_console},
+    AdminRoute{"GET", "/ui/*", Access::kOpen, "The console's files", serve_console},
+    AdminRoute{"GET", "/api/v1/openapi.yaml", Access::kOpen, "Describe the API", serve_openapi},
+    AdminRoute{"POST", "/api/v1/session", Access::kOpen, "Sign in: {token} or {link}",
+               serve_sign_in},
+    AdminRoute{"GET", "/api/v1/session", Access::kViewer, "Show the caller and this peer's state",
+               serve_session},
+    AdminRoute{"DELETE", "/api/v1/session", Access::kViewer, "Sign out", serve_sign_out},
+    AdminRoute{"GET", "/api/v1/sign-ins", Access::kOperator, "List who is signed in",
+               serve_sign_ins},
+    AdminRoute{"DELETE", "/api/v1/sign-ins/", Access::kOperator,
+               "End all sessions of a user or a token; ?wait=local|N|all", serve_revoke_sign_ins},
+};
+
+}  // namespace
+
+std::span<const AdminRoute> web_routes() { return kWebRoutes; }
+
+}  // namespace node

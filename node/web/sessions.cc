@@ -1,0 +1,185 @@
+#include "node/web/sessions.h"
+
+#include <algorithm>
+
+#include "node/admin/caller.h"
+#include "slack/feature/route.h"
+#include "slack/text/ascii.h"
+#include "slack/text/calendar.h"
+#include "slack/text/json_reader.h"
+
+namespace node {
+namespace {
+
+using slack::SignInKind;
+
+constexpr std::size_t kSubjectsPerPage = 500;
+
+crdt::WallTime session_time(const AdminContext& context) {
+  return context.slack_now.value_or(context.now.wall);
+}
+
+// Returns the change's log row.
+crdt::Result<std::uint64_t> edit_sign_ins(AdminContext& context, const AdminRequest& request,
+                                          const std::string& key,
+                                          const std::function<void(crdt::Edit&)>& write) {
+  const auto document = context.repository.document(key);
+  if (!document) return document.error();
+  crdt::Edit edit(
+      **document, context.repository.run(),
+      {crdt::request_id_of({"admin", to_string(request.http.uuid)}), request.caller.name},
+      {session_time(context).time_since_epoch().count()}, context.repository.previous_context(key));
+  write(edit);
+  if (edit.empty()) return context.repository.head();
+  return context.apply({{{key, edit.finish()}}, {}});
+}
+
+// A browser names its page's origin in every POST, so this holds behind a TLS proxy too.
+std::pair<std::string, std::string> cookie_header(const AdminRequest& request,
+                                                  const std::string& value,
+                                                  std::chrono::seconds lifetime) {
+  const bool secure = request.http.origin.starts_with("https://");
+  return {"Set-Cookie", std::string(kSessionCookie) + '=' + value +
+                            "; Path=/api/v1; Max-Age=" + std::to_string(lifetime.count()) +
+                            "; HttpOnly; SameSite=Strict" + (secure ? "; Secure" : "")};
+}
+
+nlohmann::json describe_caller(const slack::Caller& caller) {
+  return {{"id", caller.actor()},
+          {"name", caller.name},
+          {"role", to_string(caller.role)},
+          {"guest", caller.guest}};
+}
+
+nlohmann::json describe_session(AdminContext& context, const slack::Caller& caller) {
+  const slack::ClusterView cluster = context.cluster();
+  return {{"user", describe_caller(caller)},
+          {"peer",
+           {{"name", context.config.name},
+            {"peers", cluster.peers},
+            {"reachable", cluster.reachable},
+            {"read_only", context.peer == nullptr}}}};
+}
+
+// `link` is the link that the session replaces, if any.
+void start_session(AdminContext& context, const AdminRequest& request, slack::SignIn session,
+                   const std::optional<slack::Credential>& link) {
+  const slack::Credential cookie{subject_of(session.caller), context.draw_secret()};
+  session.expires = session_time(context) + slack::kSessionLifetime;
+  const auto row = edit_sign_ins(context, request, cookie.key(), [&](crdt::Edit& edit) {
+    if (link) remove_sign_in(edit, SignInKind::kLink, link->secret);
+    add_sign_in(edit, SignInKind::kSession, cookie.secret, session);
+  });
+  if (!row) return refuse(context, request, 503, row.error().message);
+  context.effects.notices.push_back(
+      {Level::kInfo, request.http.uuid, cookie.subject + " signed in to the console"});
+  context.hold_reply(*row, {request.http.exchange,
+                            200,
+                            kJson,
+                            slack::json_text(describe_session(context, session.caller)),
+                            false,
+                            {cookie_header(request, cookie.text(), slack::kSessionLifetime)}});
+}
+
+void sign_in_with_token(AdminContext& context, const AdminRequest& request, std::string_view text) {
+  const auto token = find_valid_token(context, "Bearer " + std::string(slack::trim(text)));
+  if (!token) return refuse(context, request, 401, "this token is unknown or has been revoked");
+  if (!permits(slack::Access::kViewer, token->role)) {
+    return refuse(context, request, 403, "this token can only deliver alerts");
+  }
+  slack::SignIn session{{token->role, token->name}, session_time(context), {}};
+  if (std::ranges::count(context.config.admin_tokens, *token) == 0) {
+    session.token_hash.assign(token->hash.begin(), token->hash.end());
+  }
+  start_session(context, request, std::move(session), std::nullopt);
+}
+
+void sign_in_with_link(AdminContext& context, const AdminRequest& request, std::string_view text) {
+  const auto link = slack::Credential::parse(slack::trim(text));
+  const auto document = link ? context.repository.copy_of(link->key()) : crdt::Document();
+  if (!document) return refuse(context, request, 503, document.error().message);
+  const auto found =
+      link ? find_sign_in(*document, SignInKind::kLink, link->secret, session_time(context))
+           : std::nullopt;
+  if (found) return start_session(context, request, *found, link);
+  refuse(context, request, 401, "this link has expired or has been used; get a new one in Slack");
+}
+
+}  // namespace
+
+void serve_sign_in(AdminContext& context, const AdminRequest& request) {
+  if (!request.http.csrf) return refuse(context, request, 403, kCsrfRefusal);
+  const std::string token = text_in(request.body, "token");
+  const std::string link = text_in(request.body, "link");
+  if (token.empty() == link.empty()) {
+    return refuse(context, request, 400, "the body needs either \"token\" or \"link\"");
+  }
+  if (!knows_grants(context)) {
+    return refuse(context, request, 503, "this peer cannot check sign-ins now; try another one");
+  }
+  token.empty() ? sign_in_with_link(context, request, link)
+                : sign_in_with_token(context, request, token);
+}
+
+void serve_session(AdminContext& context, const AdminRequest& request) {
+  answer(context, request, describe_session(context, request.caller));
+}
+
+void serve_sign_out(AdminContext& context, const AdminRequest& request) {
+  const auto cookie = session_credential(request.http);
+  if (!cookie) return refuse(context, request, 400, "the request has no session cookie");
+  const auto row = edit_sign_ins(context, request, cookie->key(), [&](crdt::Edit& edit) {
+    remove_sign_in(edit, SignInKind::kSession, cookie->secret);
+  });
+  if (!row) return refuse(context, request, 503, row.error().message);
+  context.hold_reply(*row, {request.http.exchange,
+                            200,
+                            kJson,
+                            "{}",
+                            false,
+                            {cookie_header(request, "", std::chrono::seconds(0))}});
+}
+
+void serve_sign_ins(AdminContext& context, const AdminRequest& request) {
+  const std::string prefix(slack::kSignInKeyPrefix);
+  const std::vector<std::string> keys = context.repository.document_keys(
+      prefix, prefix + std::string(request.query.at("after")), kSubjectsPerPage);
+  nlohmann::json page = {{"sign_ins", nlohmann::json::array()}, {"next", nullptr}};
+  for (const std::string& key : keys) {
+    const auto document = context.repository.copy_of(key);
+    if (!document) return refuse(context, request, 503, document.error().message);
+    auto sessions = slack::list_sessions(*document, session_time(context));
+    std::erase_if(sessions, [&](const auto& one) { return !token_still_granted(context, one); });
+    if (sessions.empty()) continue;
+    page["sign_ins"].push_back({{"subject", key.substr(prefix.size())},
+                                {"user", describe_caller(sessions.back().caller)},
+                                {"sessions", sessions.size()},
+                                {"signed_in_at", slack::timestamp_text(sessions.back().created)},
+                                {"expires_at", slack::timestamp_text(sessions.back().expires)}});
+  }
+  if (keys.size() == kSubjectsPerPage) page["next"] = keys.back().substr(prefix.size());
+  answer(context, request, page);
+}
+
+// A subject without a document is accepted: it may have signed in on another side of a partition.
+void serve_revoke_sign_ins(AdminContext& context, const AdminRequest& request) {
+  const std::string& subject = request.rest;
+  const auto named = slack::Credential::parse(subject + '.');
+  if (!named || !(subject.starts_with("user-") || subject.starts_with("token-"))) {
+    return refuse(context, request, 400, "a subject is user-SLACK_ID or token-NAME");
+  }
+  if (context.peer == nullptr) return refuse(context, request, 503, "this peer is read-only");
+  const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
+  if (!concern) return refuse(context, request, 400, concern.error().message);
+  std::size_t ended = 0;
+  const auto row = edit_sign_ins(context, request, named->key(), [&](crdt::Edit& edit) {
+    ended = slack::list_sessions(edit.document(), session_time(context)).size();
+    slack::revoke_sign_ins(edit);
+  });
+  if (!row) return refuse(context, request, 503, row.error().message);
+  context.effects.notices.push_back(
+      {Level::kInfo, request.http.uuid, request.caller.name + " ended the sign-ins of " + subject});
+  context.answer_when_held(request, *row, *concern, {{"subject", subject}, {"ended", ended}});
+}
+
+}  // namespace node

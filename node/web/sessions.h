@@ -1,0 +1,14 @@
+// Signs browsers in and out, and lets operators list and revoke sign-ins.
+#pragma once
+
+#include "node/admin/api.h"
+
+namespace node {
+
+void serve_sign_in(AdminContext& context, const AdminRequest& request);
+void serve_session(AdminContext& context, const AdminRequest& request);
+void serve_sign_out(AdminContext& context, const AdminRequest& request);
+void serve_sign_ins(AdminContext& context, const AdminRequest& request);
+void serve_revoke_sign_ins(AdminContext& context, const AdminRequest& request);
+
+}  // namespace node

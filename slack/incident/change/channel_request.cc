@@ -1,0 +1,37 @@
+#include "slack/incident/change/channel_request.h"
+
+#include "slack/feature/packed.h"
+#include "slack/inbound/slash_command.h"
+#include "slack/incident/model/incident.h"
+#include "slack/outbound/mrkdwn.h"
+#include "slack/text/ascii.h"
+#include "slack/text/calendar.h"
+
+namespace slack::incident {
+
+void request_channel(Draft& draft, bool is_private, const Tenant& tenant) {
+  const ChannelRequest request{
+      new_channel_name(draft.settings(), draft.situation().id, draft.value({FieldKind::kTitle}),
+                       draft.activity().time),
+      is_private, is_user_id(draft.actor()) ? draft.actor() : "", tenant.team, tenant.enterprise};
+  draft.edit().write(kWantedPath, pack(request));
+}
+
+std::string new_channel_name(const Settings& settings, const ChannelId& id, std::string_view title,
+                             crdt::WallTime time) {
+  constexpr std::size_t kSlugCharsMax = 40;  // Slack allows 80 characters in all.
+  std::string slug;
+  for (const char c : to_lower(plain_text(title))) {
+    if (slug.size() == kSlugCharsMax) break;
+    if (is_lower(c) || is_digit(c)) {
+      slug += c;
+    } else if (!slug.empty() && slug.back() != '-') {
+      slug += '-';
+    }
+  }
+  if (!slug.empty() && slug.back() != '-') slug += '-';
+  return settings.channel_prefix + date_text(std::chrono::floor<std::chrono::days>(time)) + '-' +
+         slug + id.channel.substr(std::string_view("new").size(), 4);
+}
+
+}  // namespace slack::incident
