@@ -30,8 +30,8 @@ std::string new_channel_name(const Settings& settings, const ChannelId& id, std:
     }
   }
   if (!slug.empty() && slug.back() != '-') slug += '-';
-  return settings.channel_prefix + date_text(std::chrono::floor<std::chrono::days>(time)) + '-' +
-         slug + id.channel.substr(std::string_view("new").size(), 4);
+  return settings.channel_prefix + timestamp_text(time).substr(0, 10) + '-' + slug +
+         id.channel.substr(std::string_view("new").size(), 4);
 }
 
 }  // namespace slack::incident
