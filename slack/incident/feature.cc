@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "slack/incident/api/feature.h"
 #include "slack/incident/board/feature.h"
 #include "slack/incident/front/commands.h"
 #include "slack/incident/front/interactions.h"
@@ -106,6 +107,7 @@ class IncidentFeature final : public Feature {
 void add_features(Features& features) {
   const auto shared = std::make_shared<Shared>();
   features.push_back(std::make_unique<IncidentFeature>(shared));
+  features.push_back(make_api_feature());
   features.push_back(make_board_feature());
   features.push_back(make_notice_feature(shared));
   auto models = std::make_unique<ModelFeature>();

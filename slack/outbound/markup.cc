@@ -295,12 +295,14 @@ std::string to_markup(std::string_view wire) {
   return out;
 }
 
-std::string markup_from_plain(std::string_view plain, std::string_view previous) {
+std::string markup_from_plain(std::string_view plain, std::string_view previous,
+                              const NameOf& name_of) {
   using namespace markup_detail;
   std::vector<KnownReference> known;
   while (!previous.empty()) {
     const Piece piece = take_piece(previous);
-    if (piece.kind != Piece::Kind::kText) known.push_back({plain_text(piece.raw), piece.raw});
+    if (piece.kind == Piece::Kind::kText) continue;
+    known.push_back({name_of ? named_text(piece, name_of) : plain_text(piece.raw), piece.raw});
   }
   std::string wire;
   for (std::size_t at = 0; at < plain.size();) {

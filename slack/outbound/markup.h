@@ -14,13 +14,17 @@
 
 namespace slack {
 
+// Returns the name of a user, group or channel id without "@" or "#", or "" if it is unknown.
+using NameOf = std::function<std::string(std::string_view id)>;
+
 // Converts text that Slack sent. Accepts any bytes. Markup is returned unchanged.
 [[nodiscard]] std::string to_markup(std::string_view wire);
 
 // Converts plain text, such as a modal's input. Web addresses become links, and words such as
 // "@U012AB3CD" and "#C012AB3CD" become mentions. Mentions and links of `previous` are restored
-// where `plain` still has their readable text.
-[[nodiscard]] std::string markup_from_plain(std::string_view plain, std::string_view previous = {});
+// where `plain` still has their readable text, or with `name_of`, the text of to_named_text().
+[[nodiscard]] std::string markup_from_plain(std::string_view plain, std::string_view previous = {},
+                                            const NameOf& name_of = {});
 
 // Counts the characters that users read. A link counts as its label, if it has one.
 [[nodiscard]] std::size_t shown_length(std::string_view markup);
@@ -30,9 +34,6 @@ namespace slack {
 // is reduced to its label. REQUIRES both limits to be at least 1.
 [[nodiscard]] std::string shorten(std::string_view markup, std::size_t shown_max,
                                   std::size_t chars_max);
-
-// Returns the name of a user, group or channel id without "@" or "#", or "" if it is unknown.
-using NameOf = std::function<std::string(std::string_view id)>;
 
 // Returns one line of CommonMark (also safe in a table cell) that shows the same text. Links work,
 // mentions become names, and no other character acts as Markdown or HTML.

@@ -52,4 +52,27 @@ std::optional<std::chrono::seconds> parse_clock(std::string_view text) {
   return std::chrono::hours(*hour) + std::chrono::minutes(*minute) + std::chrono::seconds(*second);
 }
 
+std::optional<crdt::WallTime> parse_rfc3339(std::string_view text) {
+  constexpr std::size_t kDateChars = 10;
+  const auto day = parse_date(text.substr(0, kDateChars));
+  if (!day) return std::nullopt;
+  const crdt::WallTime midnight(day->time_since_epoch());
+  if (text.size() == kDateChars) return midnight;
+  if (text.find_first_of("Tt ", kDateChars) != kDateChars) return std::nullopt;
+  text.remove_prefix(kDateChars + 1);
+  // In a query, a "+" that was not encoded arrives as a space.
+  const std::size_t zone_at = text.find_first_of("Zz+- ");
+  if (zone_at == std::string_view::npos) return std::nullopt;
+  const std::size_t fraction_at = std::min(text.find('.'), zone_at);
+  if (fraction_at < zone_at && text.find_first_not_of("0123456789", fraction_at + 1) != zone_at) {
+    return std::nullopt;
+  }
+  const auto clock = parse_clock(text.substr(0, fraction_at));
+  const std::string_view zone = text.substr(zone_at);
+  const bool utc = zone[0] == 'Z' || zone[0] == 'z';
+  const auto offset = utc ? std::chrono::seconds(0) : parse_clock(zone.substr(1));
+  if (!clock || !offset || (utc && zone.size() > 1)) return std::nullopt;
+  return midnight + *clock + (zone[0] == '-' ? *offset : -*offset);
+}
+
 }  // namespace slack

@@ -21,5 +21,8 @@ namespace slack {
 [[nodiscard]] std::optional<std::chrono::sys_days> parse_date(std::string_view text);
 // Parses "9:05", "14:05" or "14:05:09".
 [[nodiscard]] std::optional<std::chrono::seconds> parse_clock(std::string_view text);
+// Parses an RFC 3339 time, or a date, which means its start in UTC. Seconds are optional, and their
+// fraction is dropped.
+[[nodiscard]] std::optional<crdt::WallTime> parse_rfc3339(std::string_view text);
 
 }  // namespace slack

@@ -75,9 +75,15 @@ std::optional<Question> commit_draft(FeatureContext& context, const Situation& s
   Draft draft(*edit, situation);
   write(draft);
   if (!draft.changed()) return draft.refusal();
-  crdt::add_handled(*edit);
-  const crdt::Change change{{{key, edit->finish()}}, {activity_record(key, draft.activity())}};
-  return context.commit(change) ? std::nullopt : std::optional(failed);
+  return commit_changes(context, draft) ? std::nullopt : std::optional(failed);
+}
+
+bool commit_changes(FeatureContext& context, Draft& draft) {
+  const std::string key = draft.situation().id.incident_key();
+  crdt::Edit& edit = draft.edit();
+  crdt::add_handled(edit);
+  crdt::expire_handled(edit, edit.time());
+  return context.commit({{{key, edit.finish()}}, {activity_record(key, draft.activity())}});
 }
 
 }  // namespace slack::incident

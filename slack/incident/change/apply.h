@@ -28,4 +28,8 @@ void apply_field(Draft& draft, const SetField& set);
                                                    const RequestOrigin& origin,
                                                    const std::function<void(Draft&)>& write);
 
+// Stores a draft with its idempotency marker, and consumes its edit. Returns false if the store
+// refused it. REQUIRES draft.changed().
+[[nodiscard]] bool commit_changes(FeatureContext& context, Draft& draft);
+
 }  // namespace slack::incident

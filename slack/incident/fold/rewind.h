@@ -19,4 +19,12 @@ namespace slack::incident {
   return crdt::WallTime(std::chrono::seconds(activity.order.second));
 }
 
+// Returns the time from which on `history`, a result of load_history(), is complete.
+[[nodiscard]] inline crdt::WallTime history_start(const FeatureContext& context,
+                                                  const ChannelId& id, const History& history) {
+  const crdt::WallTime cutoff = context.horizon().of(id.incident_key());
+  const bool may_be_cut = history.size() >= kHistoryRecordsMax / 2 - 1;
+  return may_be_cut ? std::max(cutoff, effective_time(history.front())) : cutoff;
+}
+
 }  // namespace slack::incident

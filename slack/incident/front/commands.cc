@@ -4,6 +4,7 @@
 #include "slack/incident/front/modals.h"
 #include "slack/incident/front/new_channel.h"
 #include "slack/incident/front/respond.h"
+#include "slack/incident/front/web_link.h"
 #include "slack/incident/view/settings_report.h"
 
 namespace slack::incident {
@@ -44,6 +45,9 @@ Outcome run_text(Session& session, std::string_view text, bool quiet) {
     MessageBuilder out;
     write_health(out, session.context().cluster(), calls_slack);
     return {.reply = out.finish()};
+  }
+  if (const auto* show = std::get_if<Show>(&first); show && show->report == Report::kWebLink) {
+    return offer_web_link(session);
   }
   if (const auto* form = std::get_if<OpenForm>(&first); form && calls_slack) {
     return sender.trigger_id.empty() ? offer_form(*form, sender.command)

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/inbound/slash_command.h"
+#include "slack/incident/model/people.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/postmortem.h"
 #include "slack/text/json_reader.h"
@@ -10,15 +11,9 @@
 namespace slack::incident {
 namespace {
 
-// The display name can be a persona, such as "Ann (on call)", so the real name comes first.
 std::string name_in(const nlohmann::json& answer) {
-  const nlohmann::json& user = child(answer, "user");
-  for (std::string name :
-       {string_at(child(user, "profile"), "real_name"), string_at(user, "real_name"),
-        string_at(child(user, "profile"), "display_name"), string_at(user, "name")}) {
-    if (!name.empty()) return name;
-  }
-  return string_at(child(answer, "channel"), "name");
+  const std::string name = real_name_of(child(answer, "user"));
+  return name.empty() ? string_at(child(answer, "channel"), "name") : name;
 }
 
 }  // namespace

@@ -1,15 +1,12 @@
 #include "slack/incident/front/look_back.h"
 
-#include <nlohmann/json.hpp>
-
 #include "slack/incident/fold/rewind.h"
 #include "slack/incident/front/respond.h"
+#include "slack/incident/model/audience.h"
 #include "slack/incident/replay/read_models.h"
 #include "slack/incident/view/past_board.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/stats_report.h"
-#include "slack/outbound/user_info.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::incident {
 namespace {
@@ -18,30 +15,6 @@ using OffsetAt = std::function<std::chrono::seconds(crdt::WallTime)>;
 
 // Leaves time within Pending::kWaitMax to add up the incidents.
 constexpr std::chrono::milliseconds kStatsPatience{400};
-
-Outcome defer_reply() {
-  Outcome outcome = reply_with("I couldn't work that out in time. Please try again in a moment.");
-  outcome.defer = true;
-  return outcome;
-}
-
-const Pending<crdt::Result<UserFacts>>::Slot& look_up_sender(Session& session) {
-  const SlashCommand& sender = session.sender();
-  FeatureContext& context = session.context();
-  return session.services().users.get(sender.id, context.now().steady, [&](const auto& deliver) {
-    if (!session.services().shared.calls_slack) return deliver(crdt::Error("no bot token"));
-    context.call_soon({sender.installation(), kUserInfo}, json_text({{"user", sender.user_id}}),
-                      [deliver, tenant = sender.tenant()](const ApiOutcome& outcome) {
-                        if (outcome.verdict != ApiVerdict::kDone)
-                          return deliver(crdt::Error(outcome.error));
-                        const nlohmann::json user = child(outcome.json(), "user");
-                        const auto offset = std::clamp<std::int64_t>(
-                            number_at(user, "tz_offset").value_or(0), -86'400, 86'400);
-                        deliver(UserFacts{string_at(user, "tz"), std::chrono::seconds(offset),
-                                          is_outsider(user, tenant)});
-                      });
-  });
-}
 
 // Without a day, the time is its latest occurrence up to `latest`.
 crdt::WallTime resolve_moment(const ShowPast& show, crdt::WallTime now, crdt::WallTime latest,
@@ -63,14 +36,6 @@ crdt::WallTime resolve_moment(const ShowPast& show, crdt::WallTime now, crdt::Wa
              : on(day_of(latest) - days(1));
 }
 
-// Returns the time from which on the history is complete.
-crdt::WallTime history_start(Session& session, const History& history) {
-  const crdt::WallTime cutoff =
-      session.context().horizon().of(session.situation().id.incident_key());
-  const bool may_be_cut = history.size() >= kHistoryRecordsMax / 2 - 1;
-  return may_be_cut ? std::max(cutoff, effective_time(history.front())) : cutoff;
-}
-
 }  // namespace
 
 Outcome show_past(Session& session, const ShowPast& show) {
@@ -78,7 +43,7 @@ Outcome show_past(Session& session, const ShowPast& show) {
   OffsetAt offset_at = [](crdt::WallTime) { return std::chrono::seconds(0); };
   MessageBuilder out;
   if (show.clock && !show.utc) {
-    const auto& lookup = look_up_sender(session);
+    const auto& lookup = session.look_up_sender();
     if (lookup.waiting(context.now().steady)) return defer_reply();
     if (lookup.result && *lookup.result) {
       offset_at = [&context, user = **lookup.result](crdt::WallTime time) {
@@ -100,7 +65,8 @@ Outcome show_past(Session& session, const ShowPast& show) {
   if (std::chrono::floor<std::chrono::minutes>(time) > now) {
     return reply_with(local_time(time) + " is in the future.");
   }
-  if (const crdt::WallTime start = history_start(session, *history); time < start) {
+  if (const crdt::WallTime start = history_start(context, session.situation().id, *history);
+      time < start) {
     return reply_with("I can show this board only as far back as " + local_time(start) + '.');
   }
   write_past_board(out, session.document(), *history, std::min(time, now), session.situation());
@@ -111,11 +77,12 @@ Outcome show_stats(Session& session, const ShowStats& show) {
   Services& services = session.services();
   const SlashCommand& sender = session.sender();
   const crdt::Instant now = session.context().now().steady;
-  const auto& lookup = look_up_sender(session);
+  const auto& lookup = session.look_up_sender();
   const auto& answer = services.stats.get(sender.id, now, [&](const auto& deliver) {
     const bool all = show.period.count() == 0;
     Query query = stats_query(all ? 0 : unix_seconds(sender.signed_at - show.period), deliver);
     query.installation = sender.installation();
+    query.with_default = serves_one_workspace(session.context().settings());
     query.patience = kStatsPatience;
     ReadModels* models = services.shared.models;
     if (models != nullptr && models->catalog()) std::ignore = models->ask(query);

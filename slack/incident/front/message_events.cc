@@ -139,6 +139,7 @@ Outcome on_channel_change(Session& session, const ChannelEvent& event) {
     const bool is_private = event.type == "channel_convert_to_private";
     stored = context.update(id.notice_key(), context.slack_time(), [&](crdt::Edit& edit) {
       is_private ? edit.write(kPrivatePath, "") : edit.remove(kPrivatePath);
+      is_private ? edit.remove(kPublicPath) : edit.write(kPublicPath, "");
     });
   }
   return {.overload = stored ? Overload::kNone : Overload::kRetry};

@@ -40,7 +40,8 @@ void write_report(MessageBuilder& out, Draft& draft, Report report, std::string_
   }
 }
 
-// Returns false for a command that changes something.
+}  // namespace
+
 bool write_answer(MessageBuilder& out, Draft& draft, const Command& command,
                   const SlashCommand& sender) {
   if (const auto* show = std::get_if<Show>(&command)) {
@@ -68,8 +69,6 @@ bool write_answer(MessageBuilder& out, Draft& draft, const Command& command,
   }
   return true;
 }
-
-}  // namespace
 
 Vocabulary vocabulary_of(const SlashCommand& sender, const Settings& settings,
                          const crdt::Document& document) {
@@ -145,6 +144,12 @@ Outcome reply_with(std::string markup) {
   MessageBuilder out;
   out.line(std::move(markup));
   return {.reply = out.finish()};
+}
+
+Outcome defer_reply() {
+  Outcome outcome = reply_with("I couldn't work that out in time. Please try again in a moment.");
+  outcome.defer = true;
+  return outcome;
 }
 
 }  // namespace slack::incident

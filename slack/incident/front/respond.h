@@ -16,6 +16,10 @@ namespace slack::incident {
 [[nodiscard]] Vocabulary vocabulary_of(const SlashCommand& sender, const Settings& settings,
                                        const crdt::Document& document);
 
+// Answers a command that only reads, or refuses the draft. Returns false for any other command.
+bool write_answer(MessageBuilder& out, Draft& draft, const Command& command,
+                  const SlashCommand& sender);
+
 // Runs `write` on a draft of `edit`, unless the request has been handled. `verb` is static.
 [[nodiscard]] Outcome change_outcome(const SlashCommand& sender, const Situation& situation,
                                      crdt::Edit edit, std::string_view verb,
@@ -29,5 +33,7 @@ namespace slack::incident {
 [[nodiscard]] std::string form_alternative(const OpenForm& form, std::string_view command_name);
 
 [[nodiscard]] Outcome reply_with(std::string markup);
+// Has the replica handle the request again soon.
+[[nodiscard]] Outcome defer_reply();
 
 }  // namespace slack::incident

@@ -1,8 +1,13 @@
 #include "slack/incident/front/session.h"
 
+#include <algorithm>
+#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "slack/incident/front/respond.h"
+#include "slack/incident/model/people.h"
+#include "slack/outbound/user_info.h"
+#include "slack/text/json_reader.h"
 
 namespace slack::incident {
 
@@ -32,6 +37,22 @@ crdt::Edit Session::edit() {
 
 Outcome Session::change(std::string_view verb, const std::function<void(Draft&)>& write) {
   return change_outcome(sender_, situation_, edit(), verb, write);
+}
+
+const Pending<crdt::Result<UserFacts>>::Slot& Session::look_up_sender() {
+  return services_.users.get(sender_.id, context().now().steady, [&](const auto& deliver) {
+    if (!services_.shared.calls_slack) return deliver(crdt::Error("no bot token"));
+    const auto on_result = [deliver, tenant = sender_.tenant()](const ApiOutcome& outcome) {
+      if (outcome.verdict != ApiVerdict::kDone) return deliver(crdt::Error(outcome.error));
+      const nlohmann::json user = child(outcome.json(), "user");
+      const auto offset =
+          std::clamp<std::int64_t>(number_at(user, "tz_offset").value_or(0), -86'400, 86'400);
+      deliver(UserFacts{string_at(user, "tz"), std::chrono::seconds(offset),
+                        is_outsider(user, tenant), real_name_of(user)});
+    };
+    context().call_soon({sender_.installation(), kUserInfo}, json_text({{"user", sender_.user_id}}),
+                        on_result);
+  });
 }
 
 std::function<void(const std::string&)> Session::late_reply() {

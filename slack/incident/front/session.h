@@ -20,6 +20,7 @@ struct UserFacts {
   std::string time_zone;
   std::chrono::seconds utc_offset{0};  // At present.
   bool outsider = false;
+  std::string name{};
 };
 
 // The parts of the incident feature that outlive a request.
@@ -53,6 +54,9 @@ class Session {
 
   // See change_outcome().
   [[nodiscard]] Outcome change(std::string_view verb, const std::function<void(Draft&)>& write);
+
+  // Asks Slack about the sender. Return defer_reply() while the slot is waiting.
+  [[nodiscard]] const Pending<crdt::Result<UserFacts>>::Slot& look_up_sender();
 
   // Sends a message to the sender later, for example when a call fails.
   [[nodiscard]] std::function<void(const std::string& markup)> late_reply();

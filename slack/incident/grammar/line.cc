@@ -100,6 +100,8 @@ Match read_arguments(Shape shape, const Call& call) {
       return without_arguments(call, "", Show{Report::kSettings});
     case Shape::kHealth:
       return without_arguments(call, "", Show{Report::kHealth});
+    case Shape::kWeb:
+      return without_arguments(call, "", Show{Report::kWebLink});
     default:
       return std::nullopt;  // The verb need not come first, or it is `add`.
   }

@@ -98,6 +98,8 @@ constexpr Verb kVerbTable[] = {
     {Section::kOther, Shape::kSettings, "settings config", "", "settings", "Show the settings."},
     {Section::kOther, Shape::kHealth, "health", "", "health",
      "Show the state of the Muster cluster."},
+    {Section::kOther, Shape::kWeb, "web", "", "web", "Get a personal link to the web console.",
+     "The console works while Slack is down, so sign in before you need it."},
     {Section::kOther, Shape::kTopic, "help ?", "usage commands man info", "help [VERB]",
      "Show help."}};
 

@@ -43,6 +43,7 @@ enum class Shape {
   kUndo,
   kSettings,
   kHealth,
+  kWeb,
 };
 
 enum class Section { kTasks, kIncident, kOther };

@@ -8,6 +8,7 @@
 //   c/direct       present if the channel is a group DM
 //   c/merged       the incident that has taken over this one's data (merge.h)
 //   c/from/<name>  an incident that was merged into this one
+//   i/channel      the name of the channel, as Slack last reported it
 //   i/wanted       a ChannelRequest, until the channel exists
 #pragma once
 
@@ -25,6 +26,7 @@ namespace slack::incident {
 
 inline constexpr std::string_view kAddressPath = "c/address";
 inline constexpr std::string_view kArchivedPath = "c/archived";
+inline constexpr std::string_view kChannelNamePath = "i/channel";
 inline constexpr std::string_view kDirectPath = "c/direct";
 inline constexpr std::string_view kMergedPath = "c/merged";
 inline constexpr std::string_view kSourcesPath = "c/from";

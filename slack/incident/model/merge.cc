@@ -10,7 +10,8 @@ namespace {
 // Requests for background work are left out. Their removal cannot be copied, so they would return.
 bool is_merged_path(std::string_view path) {
   if (path.starts_with("m/")) return !path.ends_with("/task");
-  return path.starts_with("t/") || (path.starts_with("i/") && path != kWantedPath);
+  return path.starts_with("t/") ||
+         (path.starts_with("i/") && path != kWantedPath && path != kChannelNamePath);
 }
 
 void copy_fields(const crdt::Document& source, crdt::Edit& edit) {

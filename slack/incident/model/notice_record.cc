@@ -30,6 +30,8 @@ NoticeRecord read_notice_record(const crdt::Document& document) {
                                 leaves.size() == 1 ? leaves.front().value : ""});
   });
   std::ranges::sort(record.summaries);
+  record.looked_up = read_field(document, kLookedUpPath).time();
+  record.workspace = read_field(document, kWorkspacePath).value();
   record.is_private = document.winner(kPrivatePath) != nullptr;
   const Field absent = read_field(document, kAbsentPath);
   record.absent_user = absent.value();

@@ -5,6 +5,9 @@
 //   sent/<id>                a Delivery that is complete
 //   summary/<channel>/<ts>   a summary in an announcements channel: the hash of what it shows
 //   private                  present if Slack said that the incident's channel is private
+//   public                   present if Slack said that it is public. The path above overrides it.
+//   looked_up                rewritten whenever Slack has been asked about the channel
+//   workspace                the Tenant that the default workspace turned out to be
 //   absent                   the app cannot join the channel: the user to tell
 //   refused                  Slack's error, if it would not create the incident's channel
 #pragma once
@@ -24,6 +27,9 @@
 namespace slack::incident {
 
 inline constexpr std::string_view kPrivatePath = "private";
+inline constexpr std::string_view kPublicPath = "public";
+inline constexpr std::string_view kLookedUpPath = "looked_up";
+inline constexpr std::string_view kWorkspacePath = "workspace";
 inline constexpr std::string_view kAbsentPath = "absent";
 inline constexpr std::string_view kRefusedPath = "refused";
 
@@ -53,6 +59,8 @@ struct NoticeRecord {
   std::set<NoticeId> covered;               // By a complete delivery or an intent.
   std::vector<PostedSummary> summaries;     // Oldest first.
   bool is_private = false;
+  crdt::WallTime looked_up;  // The epoch if Slack has not been asked.
+  std::string workspace;
   std::string absent_user;
   crdt::WallTime absent_since;
   std::string refused;

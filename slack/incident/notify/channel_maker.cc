@@ -1,9 +1,12 @@
 #include "slack/incident/notify/channel_maker.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "slack/feature/packed.h"
+#include "slack/feature/workspaces.h"
 #include "slack/inbound/slash_command.h"
+#include "slack/incident/model/audience.h"
 #include "slack/incident/model/links.h"
 #include "slack/outbound/user_info.h"
 #include "slack/text/json_reader.h"
@@ -11,12 +14,24 @@
 namespace slack::incident {
 namespace {
 
-void adopt_channel(const Handle& handle, const ChannelRequest& request,
-                   const std::string& channel) {
-  if (!is_slack_id(channel)) return;
-  const Tenant tenant{request.team, request.enterprise,
-                      handle.id.installation == request.enterprise};
-  move_incident(handle.context, handle.id, tenant, channel);
+constexpr std::size_t kInvitedMax = 30;  // Further participants can join by themselves.
+
+// The workspace in which the channel is created.
+struct Destination {
+  std::string installation;
+  std::string team;
+  std::string enterprise;
+
+  static auto fields(auto& self) { return std::tie(self.installation, self.team, self.enterprise); }
+
+  [[nodiscard]] Tenant tenant() const { return {team, enterprise, installation == enterprise}; }
+};
+
+void adopt_channel(const Handle& handle, const Destination& to, const nlohmann::json& channel) {
+  const std::string id = string_at(channel, "id");
+  if (is_slack_id(id) && move_incident(handle.context, handle.id, to.tenant(), id)) {
+    record_channel_info(handle, channel);
+  }
 }
 
 void give_up_channel(const Handle& handle, const ApiOutcome& outcome) {
@@ -26,10 +41,30 @@ void give_up_channel(const Handle& handle, const ApiOutcome& outcome) {
 }
 
 // An organization-wide token needs to be told the workspace.
-std::string with_workspace(nlohmann::json arguments, const Turn& turn,
-                           const ChannelRequest& request) {
-  if (turn.handle.id.installation == request.enterprise) arguments["team_id"] = request.team;
-  return json_text(arguments);
+void propose_in(Turn& turn, const Destination& to, std::string name, std::string_view method,
+                nlohmann::json arguments, OnCallResult on_result) {
+  if (to.installation == to.enterprise) arguments["team_id"] = to.team;
+  turn.propose(std::move(name), method, {json_text(arguments), std::move(on_result)});
+  turn.steps.back().target.installation = to.installation;
+}
+
+// Finds the workspace of the only listed installation, or else of the configured bot token.
+void propose_workspace_search(Turn& turn) {
+  const AppSettings& settings = turn.handle.context.settings();
+  Destination asked{turn.handle.id.installation, {}, {}};
+  const bool listed = serves_one_workspace(settings) && !settings.workspaces.empty();
+  if (asked.installation == kDefaultWorkspace && listed)
+    asked.installation = *settings.workspaces.begin();
+  const auto on_result = [handle = turn.handle](const ApiOutcome& outcome) {
+    if (outcome.error == "not_authed") {
+      return give_up_channel(handle, {ApiVerdict::kRefused, "no_default_workspace"});
+    }
+    const Tenant tenant = tenant_of_token(outcome.json());
+    if (!is_slack_id(tenant.installation())) return give_up_channel(handle, outcome);
+    const Destination found{tenant.installation(), tenant.team, tenant.enterprise};
+    handle.update_record([&](crdt::Edit& edit) { edit.write(kWorkspacePath, pack(found)); });
+  };
+  propose_in(turn, asked, "workspace", kTestAuth, nlohmann::json::object(), on_result);
 }
 
 // Guests and people from another organization cannot create channels themselves either.
@@ -44,27 +79,24 @@ void propose_creator_check(Turn& turn, const ChannelRequest& request) {
   turn.propose("creator", kUserInfo, {json_text({{"user", request.user}}), on_result});
 }
 
-void propose_creation(Turn& turn, const ChannelRequest& request) {
-  const auto on_result = [handle = turn.handle, request](const ApiOutcome& outcome) {
+void propose_creation(Turn& turn, const ChannelRequest& request, const Destination& to) {
+  const auto on_result = [handle = turn.handle, to](const ApiOutcome& outcome) {
     if (outcome.verdict == ApiVerdict::kDone) {
-      return adopt_channel(handle, request, string_at(child(outcome.json(), "channel"), "id"));
+      return adopt_channel(handle, to, child(outcome.json(), "channel"));
     }
     handle.memory.name_taken = outcome.error == "name_taken";
     if (!handle.memory.name_taken) give_up_channel(handle, outcome);
   };
-  turn.propose(
-      "create", kCreateChannel,
-      {with_workspace({{"name", request.name}, {"is_private", request.is_private}}, turn, request),
-       on_result});
+  propose_in(turn, to, "create", kCreateChannel,
+             {{"name", request.name}, {"is_private", request.is_private}}, on_result);
 }
 
 // The app is a member of a channel that it has created.
-void propose_name_search(Turn& turn, const ChannelRequest& request) {
-  const auto on_result = [handle = turn.handle, request](const ApiOutcome& outcome) {
+void propose_name_search(Turn& turn, const ChannelRequest& request, const Destination& to) {
+  const auto on_result = [handle = turn.handle, request, to](const ApiOutcome& outcome) {
     const nlohmann::json page = outcome.json();
     for (const auto& channel : child(page, "channels")) {
-      if (string_at(channel, "name") != request.name) continue;
-      return adopt_channel(handle, request, string_at(channel, "id"));
+      if (string_at(channel, "name") == request.name) return adopt_channel(handle, to, channel);
     }
     std::string& cursor = handle.memory.cursors["find"];
     cursor = string_at(child(page, "response_metadata"), "next_cursor");
@@ -74,19 +106,37 @@ void propose_name_search(Turn& turn, const ChannelRequest& request) {
   if (const std::string& cursor = turn.handle.memory.cursors["find"]; !cursor.empty()) {
     arguments["cursor"] = cursor;
   }
-  turn.propose("find", kUserChannels, {with_workspace(arguments, turn, request), on_result});
+  propose_in(turn, to, "find", kUserChannels, arguments, on_result);
+}
+
+// People may have joined the incident in the console while it had no channel.
+std::string people_to_invite(const Turn& turn, const ChannelRequest& request) {
+  std::vector<std::string> users;
+  const auto add = [&](const std::string& user) {
+    const bool fresh = std::ranges::count(users, user) == 0 && users.size() < kInvitedMax;
+    if (fresh && is_user_id(user)) users.push_back(user);
+  };
+  add(request.user);
+  add(std::string(turn.incident.lead.value()));
+  for (const std::string& user : participants_of(turn.document, turn.incident)) add(user);
+  std::string list;
+  for (const std::string& user : users) list.append(list.empty() ? "" : ",").append(user);
+  return list;
+}
+
+void end_channel_request(const Handle& handle) {
+  handle.context.update(handle.id.incident_key(), handle.context.slack_time(),
+                        [](crdt::Edit& edit) { edit.remove(kWantedPath); });
 }
 
 void propose_invitation(Turn& turn, const ChannelRequest& request) {
+  const std::string users = people_to_invite(turn, request);
+  if (users.empty()) return;
   const auto on_result = [handle = turn.handle](const ApiOutcome& outcome) {
-    if (outcome.verdict != ApiVerdict::kDone) return;
-    handle.context.update(handle.id.incident_key(), handle.context.slack_time(),
-                          [](crdt::Edit& edit) { edit.remove(kWantedPath); });
+    if (outcome.verdict == ApiVerdict::kDone || outcome.error == "already_in_channel")
+      end_channel_request(handle);
   };
-  std::string users = request.user;
-  const std::string lead(turn.incident.lead.value());
-  if (!lead.empty() && lead != users && !lead.starts_with('S')) users += ',' + lead;
-  // With "force", one user who cannot be invited does not keep the other out.
+  // With "force", one user who cannot be invited does not keep the others out.
   turn.propose("invite", kInviteToChannel,
                {json_text({{"channel", turn.address().channel}, {"users", users}, {"force", true}}),
                 on_result});
@@ -100,9 +150,14 @@ void plan_channel(Turn& turn) {
   const auto request = unpack<ChannelRequest>(wanted.value());
   if (turn.incident.channel) return propose_invitation(turn, request);
   if (!turn.record.refused.empty()) return;
-  if (!turn.handle.memory.creator_checked) return propose_creator_check(turn, request);
-  turn.handle.memory.name_taken ? propose_name_search(turn, request)
-                                : propose_creation(turn, request);
+  if (request.team.empty() && turn.record.workspace.empty()) return propose_workspace_search(turn);
+  if (!request.user.empty() && !turn.handle.memory.creator_checked)
+    return propose_creator_check(turn, request);
+  const Destination to = request.team.empty() ? unpack<Destination>(turn.record.workspace)
+                                              : Destination{turn.handle.id.installation,
+                                                            request.team, request.enterprise};
+  turn.handle.memory.name_taken ? propose_name_search(turn, request, to)
+                                : propose_creation(turn, request, to);
 }
 
 }  // namespace slack::incident

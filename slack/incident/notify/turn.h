@@ -7,6 +7,7 @@
 #include <chrono>
 #include <functional>
 #include <map>
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <set>
 #include <string>
@@ -113,6 +114,9 @@ struct Notice {
   bool reminder = false;
   std::function<bool(MessageBuilder&)> write;  // Returns false if the message is full.
 };
+
+// Stores the privacy and the name in a "channel" object from Slack, which is null after a refusal.
+void record_channel_info(const Handle& handle, const nlohmann::json& channel);
 
 // Returns whether the incident's channel is public. If Slack has to be asked first, proposes that
 // and returns nothing.

@@ -5,6 +5,7 @@
 #include "slack/incident/notify/announcer.h"
 #include "slack/incident/notify/channel_maker.h"
 #include "slack/incident/notify/courier.h"
+#include "slack/incident/notify/lookups.h"
 #include "slack/incident/notify/message_fetcher.h"
 #include "slack/incident/notify/notices.h"
 #include "slack/outbound/backoff.h"
@@ -75,6 +76,7 @@ WatchedIncident::Waits WatchedIncident::examine(const std::function<void()>& on_
   plan_fetches(turn);
   plan_notices(turn, notices);
   plan_summary(turn);
+  plan_lookups(turn);
 
   has_steps_ = turn.postponed || !turn.steps.empty() || !record.intents.empty() ||
                !memory_.activities.empty();

@@ -34,6 +34,7 @@ struct StatsResult {
 struct Query {
   std::string model;
   std::string installation{};  // If set, only its incidents.
+  bool with_default = false;   // With `installation`: also those of kDefaultWorkspace.
   // How long the query may wait for the model to become live.
   std::chrono::milliseconds patience{1000};
   // Returns false if the share is invalid. Must not use the store.

@@ -90,6 +90,11 @@ std::optional<Work> ReadModels::step_query() {
   if (!ready->freshness->partial() && !corrupt.empty())
     ready->freshness = {ModelState::kCatchingUp};
   if (work >= kSharesPerStep) return work;
+  if (std::exchange(ready->query.with_default, false)) {
+    ready->query.installation = kDefaultWorkspace;
+    ready->read.clear();
+    return work + 1;
+  }
   const Waiting finished = std::move(*ready);
   queries_.erase(ready);
   const Freshness now = freshness_of(finished);

@@ -118,6 +118,8 @@ Table model_list_table(const nlohmann::json& models) {
 std::vector<Route> model_routes() {
   return {{"GET", kModelListPath, Access::kReader, "List the read models; ?format=json|csv"},
           {"GET", kModelPath, Access::kReader, "Read a model's result; ?format=json|csv"},
+          {"GET", "/api/v1/models", Access::kReader, "Same as /models"},
+          {"GET", "/api/v1/models/", Access::kReader, "Same as /models/"},
           {"POST", kReplayPath, Access::kOperator, "Rebuild a read model on all peers"}};
 }
 
@@ -129,7 +131,7 @@ void serve_model_route(FeatureContext& context, ReadModels& models, const RouteR
   }
   const auto catalog = models.catalog();
   if (!catalog) return respond(error_response(503, catalog.error().message + "; try another peer"));
-  if (request.route.path == kModelListPath) {
+  if (request.parts.empty()) {
     return respond(list_models(models, **catalog, format == "csv"));
   }
   const DeclaredModel* model = (*catalog)->find(request.parts.at(0));

@@ -98,8 +98,9 @@ std::vector<Moment> moments_of(const TimelineSource& source, const Narrator& nar
     }
     const std::string_view undo = activity.undoes == crdt::RequestId{} ? "" : " (undo)";
     for (const std::string& deed : narrator.deeds(activity)) {
-      moments.push_back(
-          {activity.time, mention(activity.actor).append(" ").append(deed).append(undo)});
+      moments.push_back({activity.time,
+                         mention(activity.actor).append(" ").append(deed).append(undo),
+                         activity.events.front().type, activity.actor});
     }
   }
   std::move(message, messages.end(), std::back_inserter(moments));

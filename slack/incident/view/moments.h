@@ -17,7 +17,9 @@ inline constexpr std::string_view kSlackUrl = "https://slack.com/";
 
 struct Moment {
   crdt::WallTime time;
-  std::string text;  // A sentence in markup.
+  std::string text;                            // A sentence in markup.
+  EventType type = EventType::kMessagePinned;  // Of its activity's first event.
+  std::string actor{};
 };
 
 struct TimelineSource {

@@ -40,6 +40,8 @@ std::vector<Route> PersonaApi::routes() {
       {"GET", kPictureRoute, Access::kReader, "a stored picture; ?hash"},
       {"POST", kPictureRoute, Access::kOperator, "sets a pair's picture; ?team&user&emoji"},
       {"POST", kRemoveRoute, Access::kOperator, "removes a pair or a user; ?team&user&emoji"},
+      {"GET", "/api/v1/personas", Access::kReader, "Same as /personas"},
+      {"GET", "/api/v1/personas/picture", Access::kReader, "Same as /personas/picture"},
   };
 }
 
@@ -74,7 +76,8 @@ crdt::Result<PersonaApi::Call> PersonaApi::read_call(const RouteRequest& request
 }
 
 void PersonaApi::serve(const RouteRequest& request, const Respond& respond) {
-  const std::string_view path = request.route.path;
+  std::string_view path = request.route.path;
+  if (path.starts_with(kApiPrefix)) path.remove_prefix(kApiPrefix.size() - 1);
   if (path == kOnboardRoute && request.body.size() > kOnboardBytesMax) {
     return respond(error_response(413, "the file exceeds 1 MiB; split it, or use muster onboard"));
   }

@@ -1,0 +1,12 @@
+// The feature that serves incidents under /api/v1. See docs/api.md.
+#pragma once
+
+#include <memory>
+
+#include "slack/feature/feature.h"
+
+namespace slack::incident {
+
+[[nodiscard]] std::unique_ptr<Feature> make_api_feature();
+
+}  // namespace slack::incident
