@@ -22,6 +22,7 @@
 #include "node/cli/cluster/join.h"
 #include "node/cli/cluster/peers.h"
 #include "node/cli/cluster/serve.h"
+#include "node/cli/cluster/sign_ins.h"
 #include "node/cli/common/command.h"
 #include "node/cli/common/help_format.h"
 #include "node/cli/data/backup.h"
@@ -35,6 +36,7 @@
 #include "node/cli/diagnose/doctor.h"
 #include "node/cli/diagnose/slack.h"
 #include "node/cli/diagnose/status.h"
+#include "node/cli/incident/ir.h"
 #include "node/cli/models/apply.h"
 #include "node/cli/models/models.h"
 #include "node/config/reader.h"
@@ -88,9 +90,9 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   using namespace node::cli;
   group("Try it", {add_demo, add_slack, add_bench});
   group("Run a peer", {add_init, add_join, add_serve, add_status, add_doctor});
-  group("Run a cluster", {add_invite, add_peers, add_admins, add_config, add_forget});
+  group("Run a cluster", {add_invite, add_peers, add_admins, add_sign_ins, add_config, add_forget});
   group("Manage the Slack app", {add_manifest, add_onboard, add_personas});
-  group("Analyze incidents", {add_apply, add_models, add_replay, add_events});
+  group("Work with incidents", {add_ir, add_apply, add_models, add_replay, add_events});
   group("Keep what it holds", {add_backup, add_restore, add_export, add_import});
 }
 

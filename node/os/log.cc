@@ -27,8 +27,6 @@ spdlog::level::level_enum level_of(Level level) {
   return spdlog::level::err;
 }
 
-bool is_control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; }
-
 spdlog::sink_ptr sink_of(const LogConfig& config) {
   if (config.file.empty()) return std::make_shared<spdlog::sinks::stderr_sink_mt>();
   return std::make_shared<spdlog::sinks::rotating_file_sink_mt>(config.file, config.rotate_bytes,
@@ -129,23 +127,6 @@ crdt::Result<Level> parse_level(std::string_view text) {
   if (text == "warning") return Level::kWarning;
   if (text == "error") return Level::kError;
   return crdt::Error("\"" + std::string(text) + "\" is not debug, info, warning or error");
-}
-
-std::string escape_control(std::string_view text) {
-  static constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string out;
-  for (const char c : text) {
-    if (!is_control(c)) {
-      out += c;
-    } else if (c == '\n') {
-      out += "\\n";
-    } else {
-      out += "\\x";
-      out += kDigits[static_cast<unsigned char>(c) >> 4];
-      out += kDigits[static_cast<unsigned char>(c) & 15];
-    }
-  }
-  return out;
 }
 
 }  // namespace node

@@ -13,6 +13,7 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
+#include "node/core/display_text.h"
 #include "node/core/effects.h"
 
 namespace node {
@@ -57,8 +58,5 @@ class Log {
 
 // "debug", "info", "warning", "error".
 [[nodiscard]] crdt::Result<Level> parse_level(std::string_view text);
-
-// Without control characters: "\n" becomes two characters, others "\x1b".
-[[nodiscard]] std::string escape_control(std::string_view text);
 
 }  // namespace node

@@ -2,8 +2,10 @@
 
 #include <array>
 
+#include "node/state/findings.h"
 #include "node/web/embedded.h"
 #include "node/web/sessions.h"
+#include "slack/text/json_reader.h"
 
 namespace node {
 namespace {
@@ -39,10 +41,25 @@ void redirect_to_console(AdminContext& context, const AdminRequest& request) {
       {request.http.exchange, 302, "text/plain", "", false, {{"Location", "ui/"}}});
 }
 
+void serve_cluster(AdminContext& context, const AdminRequest& request) {
+  const nlohmann::json status =
+      slack::parse_json(to_json(context.status())).value_or(nlohmann::json::object());
+  nlohmann::json findings = nlohmann::json::array();
+  for (const Finding& finding : judge_status(status, slack::string_at(status, "software"))) {
+    findings.push_back({{"name", finding.name},
+                        {"what", finding.what},
+                        {"todo", finding.todo},
+                        {"wrong", finding.wrong}});
+  }
+  answer(context, request, {{"status", status}, {"findings", std::move(findings)}});
+}
+
 constexpr std::array kWebRoutes{
     AdminRoute{"GET", "/ui", Access::kOpen, "Redirect to the console", redirect_to_console},
     AdminRoute{"GET", "/ui/*", Access::kOpen, "The console's files", serve_console},
     AdminRoute{"GET", "/api/v1/openapi.yaml", Access::kOpen, "Describe the API", serve_openapi},
+    AdminRoute{"GET", "/api/v1/cluster", Access::kReader,
+               "The status of this peer, and its health findings", serve_cluster},
     AdminRoute{"POST", "/api/v1/session", Access::kOpen, "Sign in: {token} or {link}",
                serve_sign_in},
     AdminRoute{"GET", "/api/v1/session", Access::kViewer, "Show the caller and this peer's state",

@@ -1,5 +1,6 @@
 #include "slack/persona/feature.h"
 
+#include "slack/feature/leavers.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/persona/front/api.h"
 #include "slack/persona/front/self_service.h"
@@ -66,6 +67,7 @@ class PersonaFeature final : public Feature {
     const Account account = *Account::from_key(kUserKeyPrefix, key);
     const auto* event = std::get_if<EventCallback>(&request);
     if (event == nullptr) return serve_user(context, account, request);
+    if (!end_sign_ins_of_leaver(context, *event)) return {.overload = Overload::kRetry};
     return {.overload = record_user_change(context, parts_->store, account, *event)};
   }
 

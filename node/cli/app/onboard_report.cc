@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "node/cli/common/command.h"
-#include "node/cli/common/plural.h"
+#include "node/core/display_text.h"
 #include "node/os/log.h"
 #include "slack/text/json_reader.h"
 

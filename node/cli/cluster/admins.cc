@@ -80,9 +80,8 @@ int grant(const AdminsOptions& options) {
     std::cout << answer->dump() << "\n";
   } else {
     std::cout << (options.file.empty() ? token : options.file) << "\n";
-    std::cerr << options.name << " may " << (options.role == "reader" ? "look" : "do everything")
-              << " at every peer that has heard of it, with --token-file; nobody shows this token "
-                 "again\n";
+    std::cerr << options.name << " has the role " << options.role
+              << " on every peer that has received this grant. The token is not shown again.\n";
     print_wait(answer->at("wait"), options.wait, std::cerr);
   }
   return wait_outcome(answer->at("wait"), options.wait);
@@ -163,8 +162,9 @@ void add_admins(CLI::App& app, Action& action) {
   CLI::App* command =
       add_one(*admins, "grant", "make a token for somebody", granting, action, grant);
   command->add_option("name", granting->name, "who: a name that nobody had before")->required();
-  command->add_option("--role", granting->role, "reader (the default) or operator")
-      ->check(CLI::IsMember({"reader", "operator"}));
+  command
+      ->add_option("--role", granting->role, "reader (the default), responder, alerts or operator")
+      ->check(CLI::IsMember({"reader", "responder", "alerts", "operator"}));
   command->add_option("--to", granting->file, "a new file for the token; default: it is printed");
   add_wait_options(*command, granting->wait);
   command->footer(

@@ -11,8 +11,8 @@
 #include "node/cli/cluster/member_proof.h"
 #include "node/cli/cluster/operator_key.h"
 #include "node/cli/common/admin_client.h"
-#include "node/cli/common/plural.h"
 #include "node/cli/common/status_table.h"
+#include "node/core/display_text.h"
 #include "node/os/log.h"
 
 namespace node::cli {

@@ -8,6 +8,7 @@
 #include "node/net/host_port.h"
 #include "node/os/named_file.h"
 #include "slack/text/exact_json.h"
+#include "slack/text/json_reader.h"
 
 namespace node::cli {
 namespace {
@@ -85,7 +86,7 @@ HttpCall AdminClient::call_of(std::string_view method, std::string_view target,
   call.headers.emplace_back("Authorization", "Bearer " + token_);
   if (body.is_null()) return call;
   call.headers.emplace_back("Content-Type", "application/json");
-  call.body = body.dump();
+  call.body = slack::json_text(body);
   return call;
 }
 
@@ -123,6 +124,15 @@ crdt::Result<nlohmann::json> AdminClient::ask_exact(std::string_view method,
   return exact_json_from(answer->body, address_);
 }
 
+crdt::Result<nlohmann::json> AdminClient::post(std::string_view target, const nlohmann::json& body,
+                                               const std::string& idempotency_key) {
+  HttpCall call = call_of("POST", target, body);
+  if (!idempotency_key.empty()) call.headers.emplace_back("Idempotency-Key", idempotency_key);
+  const auto answer = send(call);
+  if (!answer) return answer.error();
+  return body_in(*answer, address_);
+}
+
 crdt::Result<nlohmann::json> AdminClient::upload(std::string_view target,
                                                  std::string_view media_type, std::string bytes) {
   HttpCall call = call_of("POST", target, nullptr);
@@ -147,7 +157,7 @@ crdt::Result<AdminClient> AdminClient::at(const std::string& address,
 }
 
 crdt::Result<nlohmann::json> body_in(const HttpAnswer& answer, const std::string& who) {
-  if (answer.status != 200) return refusal_in(answer);
+  if (answer.status != 200 && answer.status != 201) return refusal_in(answer);
   auto json = nlohmann::json::parse(answer.body, nullptr, false);
   if (json.is_discarded()) return crdt::Error(who + " did not answer with JSON");
   return {boost::system::in_place_value, std::move(json)};

@@ -60,6 +60,11 @@ class AdminClient {
                                                        std::string_view target,
                                                        const nlohmann::json& body = {});
 
+  // Like ask() with POST. Sends an Idempotency-Key unless `idempotency_key` is empty.
+  [[nodiscard]] crdt::Result<nlohmann::json> post(std::string_view target,
+                                                  const nlohmann::json& body,
+                                                  const std::string& idempotency_key);
+
   // Like ask(), but posts `bytes` instead of JSON.
   [[nodiscard]] crdt::Result<nlohmann::json> upload(std::string_view target,
                                                     std::string_view media_type, std::string bytes);

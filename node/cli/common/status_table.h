@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "crdt/base/result.h"
+#include "node/core/display_text.h"
 
 namespace node::cli {
 
@@ -22,8 +23,5 @@ struct StatusTable {
 [[nodiscard]] std::string draw_rows(const std::vector<std::vector<std::string>>& rows);
 
 [[nodiscard]] crdt::Result<StatusTable> draw_status(std::string_view json);
-
-// "1.5 GiB"
-[[nodiscard]] std::string size_text(std::uint64_t bytes);
 
 }  // namespace node::cli

@@ -8,10 +8,10 @@
 #include <string>
 
 #include "node/backup/export.h"
-#include "node/cli/common/plural.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/status_table.h"
 #include "node/cli/common/store_place.h"
+#include "node/core/display_text.h"
 
 namespace node::cli {
 namespace {

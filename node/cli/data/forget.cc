@@ -9,8 +9,8 @@
 #include <string>
 
 #include "node/cli/common/admin_client.h"
-#include "node/cli/common/plural.h"
 #include "node/cli/common/wait_options.h"
+#include "node/core/display_text.h"
 #include "slack/text/calendar.h"
 
 namespace node::cli {

@@ -9,10 +9,10 @@
 
 #include "node/backup/export.h"
 #include "node/cli/common/admin_client.h"
-#include "node/cli/common/plural.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/store_place.h"
 #include "node/cli/common/wait_options.h"
+#include "node/core/display_text.h"
 #include "node/disk/lmdb_snapshot.h"
 
 namespace node::cli {

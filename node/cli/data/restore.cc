@@ -9,10 +9,10 @@
 #include <string>
 
 #include "node/backup/backup.h"
-#include "node/cli/common/plural.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/store_place.h"
 #include "node/config/membership_file.h"
+#include "node/core/display_text.h"
 
 namespace node::cli {
 namespace {

@@ -19,7 +19,6 @@
 
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/store_place.h"
-#include "node/cli/diagnose/doctor_findings.h"
 #include "node/cli/diagnose/doctor_probe.h"
 #include "node/cli/diagnose/doctor_reload.h"
 #include "node/cli/diagnose/doctor_slack.h"
@@ -31,6 +30,7 @@
 #include "node/os/log.h"
 #include "node/os/system_facts.h"
 #include "node/os/text_file.h"
+#include "node/state/findings.h"
 
 namespace node::cli {
 namespace {

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "gossip/crypto/noise_keys.h"
-#include "node/cli/diagnose/doctor_findings.h"
+#include "node/state/findings.h"
 
 namespace node::cli {
 

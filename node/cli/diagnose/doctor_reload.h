@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "node/cli/diagnose/doctor_findings.h"
+#include "node/state/findings.h"
 
 namespace node::cli {
 

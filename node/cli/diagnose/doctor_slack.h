@@ -8,8 +8,8 @@
 #include <chrono>
 #include <vector>
 
-#include "node/cli/diagnose/doctor_findings.h"
 #include "node/net/slack_api_config.h"
+#include "node/state/findings.h"
 
 namespace node::cli {
 

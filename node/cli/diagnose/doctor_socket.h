@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "node/cli/diagnose/doctor_findings.h"
 #include "node/net/slack_api_config.h"
+#include "node/state/findings.h"
 
 namespace node::cli {
 

@@ -11,8 +11,8 @@
 
 #include "node/admin/apply_plan.h"
 #include "node/cli/common/admin_client.h"
-#include "node/cli/common/plural.h"
 #include "node/cli/common/wait_options.h"
+#include "node/core/display_text.h"
 #include "node/os/log.h"
 #include "node/os/text_file.h"
 #include "slack/text/form.h"

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "node/cli/common/admin_client.h"
+#include "node/cli/common/peer_action.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/status_table.h"
 #include "node/os/log.h"
@@ -139,15 +140,8 @@ int replay_model(const ModelOptions& options, AdminClient& client) {
 // Adds the options that all these commands have. The result lives as long as `command`.
 ModelOptions& configure_model_command(CLI::App& command, Action& action, ModelCommand run) {
   const auto options = std::make_shared<ModelOptions>();
-  add_admin_options(command, options->admin);
+  add_peer_action(command, options, action, run);
   command.add_flag("--json", options->json, "print JSON");
-  command.callback([options, &action, run] {
-    require_peer(options->admin);
-    action = [options, run] {
-      auto client = AdminClient::open(options->admin);
-      return client ? run(*options, *client) : failed(client.error(), kUnusable);
-    };
-  });
   return *options;
 }
 

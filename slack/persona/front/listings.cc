@@ -60,9 +60,11 @@ json overview_json(const Account& account, const Overview& overview) {
   const User& user = overview.user;
   json pairs = json::object();
   for (const auto& [emoji, pair] : user.pairs) pairs[emoji] = pair_json(pair);
+  const auto own_name = user.history.state().halves[kName];
   const char* queue = user.request.queue == Queue::kRequest ? "request" : "dead_letter";
   return {{"team", account.installation},
           {"user", account.user},
+          {"name", own_name.has_own() ? own_name.own : user.history.latest().values[kName]},
           {"state", overview.state()},
           {"emoji", user.history.latest().emoji},
           {"queue", user.request.queue == Queue::kNone ? "" : queue},

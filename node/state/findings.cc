@@ -1,16 +1,14 @@
-#include "node/cli/diagnose/doctor_findings.h"
+#include "node/state/findings.h"
 
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "node/cli/common/plural.h"
-#include "node/cli/common/status_table.h"
-#include "node/os/log.h"
+#include "node/core/display_text.h"
 #include "slack/outbound/web_api.h"
 
-namespace node::cli {
+namespace node {
 namespace {
 
 using Json = nlohmann::json;
@@ -458,4 +456,4 @@ std::vector<Finding> judge_status(const Json& status, const std::string& softwar
   return findings;
 }
 
-}  // namespace node::cli
+}  // namespace node

@@ -1,4 +1,4 @@
-#include "node/cli/diagnose/doctor_findings.h"
+#include "node/state/findings.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -7,11 +7,11 @@
 
 namespace {
 
-using node::cli::Finding;
+using node::Finding;
 using testing::HasSubstr;
 
 std::vector<Finding> findings_of(const char* status) {
-  return node::cli::judge_status(nlohmann::json::parse(status), "muster 0.1.0");
+  return node::judge_status(nlohmann::json::parse(status), "muster 0.1.0");
 }
 
 std::vector<std::string> names_of(const char* status) {
@@ -77,13 +77,13 @@ nlohmann::json lettered(const std::string& own, const std::string& theirs) {
 
 TEST(DoctorFindings, NameThePeersThatHaveOneLetter) {
   nlohmann::json shared = lettered("b", "b");
-  const auto fixed = node::cli::judge_status(shared, "");
+  const auto fixed = node::judge_status(shared, "");
   ASSERT_EQ(fixed.size(), 1U);
   EXPECT_EQ(fixed[0].name, "equal-letters");
   EXPECT_THAT(fixed[0].what, testing::AllOf(HasSubstr("a, b"), HasSubstr("7b-3f2a")));
   EXPECT_THAT(fixed[0].todo, HasSubstr("in its configuration"));
   shared["member_state"] = "active";
-  EXPECT_THAT(node::cli::judge_status(shared, "").front().todo, HasSubstr("muster peers letter"));
+  EXPECT_THAT(node::judge_status(shared, "").front().todo, HasSubstr("muster peers letter"));
 }
 
 TEST(DoctorFindings, NameThePeersThatHoldUpForgetting) {
@@ -101,7 +101,7 @@ TEST(DoctorFindings, NameThePeersThatHoldUpForgetting) {
 }
 
 TEST(DoctorFindings, SayNothingOfLettersThatDifferOrAreNotKnown) {
-  EXPECT_EQ(node::cli::judge_status(lettered("a", "b"), "").size(), 0U);
+  EXPECT_EQ(node::judge_status(lettered("a", "b"), "").size(), 0U);
   EXPECT_EQ(names_of(R"({"name": "a", "peers": [{"name": "b"}]})"), Names{});
 }
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace node::cli {
+namespace node {
 
 struct Finding {
   std::string name;   // For programs: "wrong-secret".
@@ -34,4 +34,4 @@ struct Finding {
 [[nodiscard]] std::vector<Finding> judge_descriptors(std::uint64_t used, std::uint64_t allowed,
                                                      std::uint64_t connections_max);
 
-}  // namespace node::cli
+}  // namespace node

@@ -1,0 +1,95 @@
+#include "node/cli/cluster/sign_ins.h"
+
+#include <CLI/CLI.hpp>
+#include <iostream>
+#include <memory>
+
+#include "node/cli/common/admin_client.h"
+#include "node/cli/common/peer_action.h"
+#include "node/cli/common/status_table.h"
+#include "node/cli/common/wait_options.h"
+#include "slack/text/form.h"
+#include "slack/text/json_reader.h"
+
+namespace node::cli {
+namespace {
+
+struct SignInOptions {
+  AdminOptions admin;
+  WaitOptions wait;
+  std::string subject;
+  bool json = false;
+};
+
+int list_sign_ins(const SignInOptions& options, AdminClient& client) {
+  nlohmann::json all = nlohmann::json::array();
+  for (std::string after;;) {
+    const auto page = client.ask("GET", "/api/v1/sign-ins?" + slack::form_encode("after", after));
+    if (!page) return failed(page.error(), client.failure());
+    for (const nlohmann::json& one : slack::child(*page, "sign_ins")) all.push_back(one);
+    after = slack::string_at(*page, "next");
+    if (after.empty()) break;
+  }
+  if (options.json) {
+    std::cout << nlohmann::json{{"sign_ins", all}}.dump() << "\n";
+    return kDone;
+  }
+  std::vector<std::vector<std::string>> rows{{"subject", "name", "role", "sessions", "expires"}};
+  for (const nlohmann::json& one : all) {
+    const nlohmann::json& user = slack::child(one, "user");
+    rows.push_back({slack::string_at(one, "subject"),
+                    escape_control(slack::string_at(user, "name")), slack::string_at(user, "role"),
+                    slack::child(one, "sessions").dump(), slack::string_at(one, "expires_at")});
+  }
+  std::cout << (all.empty() ? "Nobody is signed in.\n" : draw_rows(rows));
+  return kDone;
+}
+
+int revoke_subject(const SignInOptions& options, AdminClient& client) {
+  const auto query = wait_query(options.wait);
+  if (!query) return failed(query.error(), kUnusable);
+  const auto answer = client.ask(
+      "DELETE", "/api/v1/sign-ins/" + slack::form_encode("", options.subject).substr(1) + *query);
+  if (!answer) return failed(answer.error(), client.failure());
+  if (options.json) {
+    std::cout << answer->dump() << "\n";
+  } else {
+    std::cout << "Ended " << plural(answer->value("ended", 0U), "session") << " of "
+              << escape_control(options.subject) << ".\n";
+    print_wait(answer->at("wait"), options.wait);
+  }
+  return wait_outcome(answer->at("wait"), options.wait);
+}
+
+// The result lives as long as `command`.
+SignInOptions& configure_sign_in_command(CLI::App& command, Action& action,
+                                         int (*run)(const SignInOptions&, AdminClient&)) {
+  const auto options = std::make_shared<SignInOptions>();
+  add_peer_action(command, options, action, run, AdminClient::kHeldWithin);
+  command.add_flag("--json", options->json, "print JSON");
+  return *options;
+}
+
+}  // namespace
+
+void add_sign_ins(CLI::App& app, Action& action) {
+  CLI::App* group = app.add_subcommand("sign-ins", "list or revoke sign-ins to the web console");
+  group->require_subcommand(1);
+  group->footer("Example:\n  muster sign-ins list --config /var/lib/muster/config.json");
+
+  CLI::App* list = group->add_subcommand("list", "list the users and tokens that are signed in");
+  configure_sign_in_command(*list, action, list_sign_ins);
+  list->footer("Example:\n  muster sign-ins list --config /var/lib/muster/config.json");
+
+  CLI::App* revoke = group->add_subcommand("revoke", "end all sessions of a user or a token");
+  SignInOptions& options = configure_sign_in_command(*revoke, action, revoke_subject);
+  revoke->add_option("subject", options.subject, "user-SLACK_ID or token-NAME")->required();
+  add_wait_options(*revoke, options.wait);
+  revoke->footer(
+      "The subject can sign in again. To prevent that, revoke its token, or deactivate the\nuser "
+      "in Slack.\n\n" +
+      std::string(wait_help()) +
+      "\nExample:\n  muster sign-ins revoke user-U012AB3CD --config /var/lib/muster/config.json");
+}
+
+}  // namespace node::cli
