@@ -18,12 +18,15 @@ using nlohmann::json;
 
 // Returns the start of a block_actions payload, or null if there is no such button.
 json button_payload(crdt::WallTime now, const json& blocks, std::string_view button) {
+  std::size_t index = 0;
   for (const json& block : blocks) {
+    const std::string position = std::to_string(index++) + "/";
     json elements = json_at(block, "elements");
     if (block.contains("accessory")) elements = json::array({block["accessory"]});
     for (json& element : elements) {
       const bool named = string_at(json_at(element, "text"), "text") == button ||
                          string_at(element, "action_id") == button ||
+                         position + string_at(element, "action_id") == button ||
                          string_at(element, "value") == button;
       if (!named || string_at(element, "type") != "button") continue;
       element["block_id"] = block.contains("block_id") ? block["block_id"] : json("generated");

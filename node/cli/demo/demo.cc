@@ -158,7 +158,9 @@ int demo(const DemoOptions& options) {
   }
   introduce(*folder, **cluster);
   const bool watched = ::isatty(STDIN_FILENO) == 1;
-  DemoSession session(**cluster, **slack, personas, std::cout, ::isatty(STDOUT_FILENO) == 1, pause);
+  DemoControls controls(**cluster, **slack, personas);
+  DemoSession session(**cluster, **slack, personas, controls, std::cout,
+                      ::isatty(STDOUT_FILENO) == 1, pause);
   const int code =
       watched ? converse(input, session, **cluster) : run_script(input, session, **cluster);
   (*cluster)->stop_all();

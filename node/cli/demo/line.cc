@@ -8,6 +8,7 @@
 #include "crdt/base/number_in.h"
 #include "node/cli/demo/people.h"
 #include "slack/persona/input/emoji.h"
+#include "slack/text/utf8.h"
 
 namespace node::cli {
 namespace {
@@ -16,6 +17,7 @@ using Words = std::vector<std::string_view>;
 
 constexpr std::chrono::milliseconds kSleepMax = std::chrono::minutes(10);  // Longer is a typo.
 constexpr std::size_t kChannelNameMax = 80;                                // Slack's limit.
+constexpr std::size_t kDemoAlertNameMax = 200;
 
 std::string_view trim(std::string_view text) {
   constexpr std::string_view kSpace = " \t\r\n";
@@ -157,6 +159,29 @@ crdt::Result<DemoLine> parse_link_word(std::string_view verb, const Words& rest,
   return DemoLine(HealLine{*pair});
 }
 
+crdt::Result<DemoLine> parse_outage(std::string_view state) {
+  if (state != "down" && state != "up") return crdt::Error("write slack down or slack up");
+  return DemoLine(OutageLine{state == "down"});
+}
+
+crdt::Result<DemoLine> parse_alert_line(std::string_view rest, int peers) {
+  if (rest.empty()) return crdt::Error("say which peer gets it, as in alert 1 firing DiskFull");
+  const auto peer = parse_peer(take_word(rest), peers);
+  if (!peer) return peer.error();
+  AlertLine line{*peer};
+  std::string_view after = rest;
+  if (const auto state = take_word(after); state == "firing" || state == "resolved") {
+    line.firing = state == "firing";
+    rest = after;
+  }
+  if (rest.size() > kDemoAlertNameMax) {
+    return crdt::Error("an alert's name has at most " + std::to_string(kDemoAlertNameMax) +
+                       " bytes");
+  }
+  if (!rest.empty()) line.name = slack::to_valid_utf8(rest);
+  return DemoLine(line);
+}
+
 crdt::Result<DemoLine> parse_channel(std::string_view name) {
   const bool fits = std::ranges::all_of(name, [](unsigned char c) {
     return std::islower(c) || std::isdigit(c) || c == '-' || c == '_';
@@ -199,6 +224,8 @@ crdt::Result<DemoLine> parse_demo_line(std::string_view line, int peers) {
       verb == "channel" || verb == "profile" || verb == "dm") {
     return parse_setting(verb, rest);
   }
+  if (verb == "slack") return parse_outage(rest);
+  if (verb == "alert") return parse_alert_line(rest, peers);
   const std::size_t arrow = line.find('>');
   if (arrow != std::string_view::npos) {
     return parse_slack(line.substr(0, arrow), trim(line.substr(arrow + 1)), peers);
@@ -250,6 +277,9 @@ std::string_view demo_help() {
   stop 2                 peer 2 stops in order
   start 2                peer 2 comes back with what it had stored
   status                 each peer, its links, its log, and whether all are equal
+  slack down | slack up  Slack refuses connections, sends no events and takes no input; it recovers
+  alert 1 [firing|resolved] [NAME]
+                         Alertmanager notifies peer 1; by default, HighErrorRate is firing
 
   wait                   until the peers that can reach each other are equal, 5 s at most
   sleep 2                two seconds

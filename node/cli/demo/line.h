@@ -91,6 +91,20 @@ struct PeerLine {
   int peer = 0;
 };
 
+// "slack down", "slack up"
+struct OutageLine {
+  bool down = false;
+};
+
+inline constexpr const char* kDemoAlert = "HighErrorRate";
+
+// "alert 1", "alert 2 resolved DiskFull": Alertmanager notifies one peer.
+struct AlertLine {
+  int peer = 0;
+  bool firing = true;
+  std::string name = kDemoAlert;
+};
+
 struct StatusLine {};
 struct WaitLine {};
 struct HelpLine {};
@@ -117,10 +131,11 @@ struct ExpectLine {
   bool wanted = true;
 };
 
-using DemoLine = std::variant<NothingLine, SlackLine, AgainLine, CutLine, HealLine, PeerLine,
-                              StatusLine, WaitLine, HelpLine, QuitLine, SleepLine, AsLine,
-                              ChannelLine, LookLine, ExpectLine, EmojiLine, ConnectLine, SubmitLine,
-                              ProfileLine, PressLine, SayLine, PinLine, DirectLine, ChannelsLine>;
+using DemoLine =
+    std::variant<NothingLine, SlackLine, AgainLine, CutLine, HealLine, PeerLine, StatusLine,
+                 WaitLine, HelpLine, QuitLine, SleepLine, AsLine, ChannelLine, LookLine, ExpectLine,
+                 EmojiLine, ConnectLine, SubmitLine, ProfileLine, PressLine, SayLine, PinLine,
+                 DirectLine, ChannelsLine, OutageLine, AlertLine>;
 
 // `peers` is how many there are.
 [[nodiscard]] crdt::Result<DemoLine> parse_demo_line(std::string_view line, int peers);

@@ -57,6 +57,7 @@ crdt::Result<void> DemoPersonas::set_up() {
 }
 
 crdt::Result<void> DemoPersonas::connect(int peer, const std::string& user) {
+  if (auto up = slack_.require_up(); !up) return up;
   if (!cluster_.running(peer)) return crdt::Error(name_of(peer) + " is down");
   const std::uint16_t port = cluster_.slack_port(peer);
   const auto connected = DemoSlack::consent(user_id_of(user), {port, port});
@@ -65,6 +66,7 @@ crdt::Result<void> DemoPersonas::connect(int peer, const std::string& user) {
 
 crdt::Result<void> DemoPersonas::set_status(int peer, const std::string& user,
                                             const std::string& emoji) {
+  if (auto up = slack_.require_up(); !up) return up;
   if (!cluster_.running(peer)) return crdt::Error(name_of(peer) + " is down");
   const std::string event = slack_.status_event(user_id_of(user), emoji);
   const auto answer = cluster_.send(peer, signed_body(event, cluster_.signing_secret()));

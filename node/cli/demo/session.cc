@@ -27,15 +27,25 @@ std::string framed(std::string_view text, const TextStyle& style) {
 }  // namespace
 
 DemoSession::DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& personas,
-                         std::ostream& out, bool colours, DemoCluster::Pause pause)
+                         DemoControls& controls, std::ostream& out, bool colours,
+                         DemoCluster::Pause pause)
     : cluster_(cluster),
       slack_(slack),
       personas_(personas),
+      controls_(controls),
+      chat_(cluster, slack, [this](const HttpAnswer& answer) { print_answer(answer); }),
       out_(out),
       style_{colours, demo_names()},
       plain_{false, demo_names()},
       pause_(std::move(pause)) {
   style_.names[slack::fake::kBotUserId] = plain_.names[slack::fake::kBotUserId] = "Muster";
+}
+
+crdt::Result<void> DemoSession::perform_one(const ControlLine auto& line) {
+  const auto report = controls_.perform(line);
+  if (!report) return report.error();
+  say(*report);
+  return {};
 }
 
 crdt::Result<void> DemoSession::perform(const DemoLine& line) {
@@ -59,62 +69,22 @@ void DemoSession::say(std::string_view text) {
   out_ << "   " << paint(style_, "2", text) << "\n" << std::flush;
 }
 
-crdt::Result<void> DemoSession::perform_one(const AgainLine& line) {
-  if (!last_call_) return crdt::Error("nothing was sent yet");
-  if (const auto sent = send(line.peer, *last_call_); !sent) return sent.error();
-  return {};
-}
-
-crdt::Result<std::string> DemoSession::send(int peer, const HttpCall& call) {
+void DemoSession::print_answer(const HttpAnswer& answer) {
   last_answer_.clear();
-  const auto answer = cluster_.send(peer, call);
-  if (!answer) return crdt::Error(answer.error().message + " (Slack would show a failure)");
-  if (answer->status != 200 || !answer->body.empty()) {
-    last_answer_ = draw_body(answer->body, plain_);
-    print(draw_body(answer->body, style_));
-  }
-  if (answer->status == 200) return {boost::system::in_place_value, answer->body};
-  return crdt::Error(name_of(peer) + " answered " + std::to_string(answer->status) +
-                     " (Slack would show a failure)");
+  if (answer.status == 200 && answer.body.empty()) return;
+  last_answer_ = draw_body(answer.body, plain_);
+  print(draw_body(answer.body, style_));
 }
 
-crdt::Result<void> DemoSession::perform_one(const CutLine& line) {
-  cluster_.cut(line.pair);
-  say("nothing passes between " + name_of(line.pair.first) + " and " + name_of(line.pair.second));
-  return {};
+crdt::Result<void> DemoSession::perform_one(const AgainLine& line) {
+  return chat_.again(line.peer);
 }
 
-crdt::Result<void> DemoSession::perform_one(const HealLine& line) {
-  if (line.pair) {
-    cluster_.heal(*line.pair);
-    say(name_of(line.pair->first) + " and " + name_of(line.pair->second) + " can link again");
-    return {};
-  }
-  for (int a = 1; a <= cluster_.size(); ++a) {
-    for (int b = a + 1; b <= cluster_.size(); ++b) cluster_.heal({a, b});
-  }
-  say("all peers can link again");
-  return {};
-}
-
-crdt::Result<void> DemoSession::perform_one(const PeerLine& line) {
-  const bool up = cluster_.running(line.peer);
-  if (line.action == PeerAction::kStart) {
-    if (auto started = cluster_.start(line.peer); !started) return started.error();
-    personas_.route_events();
-    say(name_of(line.peer) + " is up");
-    return {};
-  }
-  if (!up) return crdt::Error(name_of(line.peer) + " is down already");
-  if (line.action == PeerAction::kKill) {
-    cluster_.kill(line.peer);
-    say(name_of(line.peer) + " is dead");
-    return {};
-  }
-  if (!cluster_.stop(line.peer)) {
-    return crdt::Error(name_of(line.peer) + " did not stop when asked and was killed");
-  }
-  say(name_of(line.peer) + " has stopped");
+crdt::Result<void> DemoSession::perform_one(const AlertLine& line) {
+  const auto report = controls_.perform(line);
+  if (!report) return report.error();
+  last_answer_ = *report;
+  print(*report);
   return {};
 }
 

@@ -5,7 +5,6 @@
 #pragma once
 
 #include <functional>
-#include <optional>
 #include <ostream>
 #include <set>
 #include <string>
@@ -14,6 +13,8 @@
 
 #include "crdt/base/result.h"
 #include "node/cli/common/mrkdwn_text.h"
+#include "node/cli/demo/chat.h"
+#include "node/cli/demo/controls.h"
 #include "node/cli/demo/line.h"
 #include "node/cli/demo/personas.h"
 #include "node/cli/demo/slack.h"
@@ -26,8 +27,8 @@ class DemoSession {
   static constexpr std::chrono::seconds kBoardWithin{60};  // Covers the wait after a lost post.
 
   // `pause` sleeps and says false when somebody wants the demo to stop.
-  DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& personas, std::ostream& out,
-              bool colours, DemoCluster::Pause pause);
+  DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& personas,
+              DemoControls& controls, std::ostream& out, bool colours, DemoCluster::Pause pause);
 
   [[nodiscard]] crdt::Result<void> perform(const DemoLine& line);
 
@@ -43,9 +44,8 @@ class DemoSession {
   [[nodiscard]] crdt::Result<void> perform_one(const NothingLine&) { return {}; }
   [[nodiscard]] crdt::Result<void> perform_one(const SlackLine& line);
   [[nodiscard]] crdt::Result<void> perform_one(const AgainLine& line);
-  [[nodiscard]] crdt::Result<void> perform_one(const CutLine& line);
-  [[nodiscard]] crdt::Result<void> perform_one(const HealLine& line);
-  [[nodiscard]] crdt::Result<void> perform_one(const PeerLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const ControlLine auto& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const AlertLine& line);
   [[nodiscard]] crdt::Result<void> perform_one(const StatusLine&);
   [[nodiscard]] crdt::Result<void> perform_one(const WaitLine&);
   [[nodiscard]] crdt::Result<void> perform_one(const HelpLine&);
@@ -65,13 +65,9 @@ class DemoSession {
   [[nodiscard]] crdt::Result<void> perform_one(const DirectLine& line);
   [[nodiscard]] crdt::Result<void> perform_one(const ChannelsLine&);
 
-  // Prints the body of the peer's response, and returns it.
-  [[nodiscard]] crdt::Result<std::string> send(int peer, const HttpCall& call);
-  // Runs `action` and sends the events that it causes to `peer`. Returns their number.
-  [[nodiscard]] crdt::Result<std::size_t> send_events_of(
-      int peer, const std::function<void(DemoSlack::Workspace&)>& action);
-  // Adds the user to the current channel and closes any open modal. Returns the channel's id.
-  [[nodiscard]] std::string enter_channel(const std::string& user);
+  void print_answer(const HttpAnswer& answer);
+  // Adds the line's user to the current channel and closes any open modal.
+  [[nodiscard]] ChatActor enter_channel(const AddressedLine& line);
   // What the user sees in the current channel and in the DM with the app.
   [[nodiscard]] Messages visible_messages(const std::string& user) const;
   // The app's visible messages that differ from `before`.
@@ -93,13 +89,14 @@ class DemoSession {
   DemoCluster& cluster_;
   DemoSlack& slack_;
   DemoPersonas& personas_;
+  DemoControls& controls_;
+  DemoChat chat_;
   std::ostream& out_;
   TextStyle style_;
   TextStyle plain_;
   DemoCluster::Pause pause_;
   std::string user_ = "ann";
   std::string channel_ = "incident";
-  std::optional<HttpCall> last_call_;
   std::set<std::string> printed_replies_;  // By ts. `channel` leaves these out.
   std::string last_reply_ts_;
   std::string last_answer_;  // As text without colours: what `expect` looks at.

@@ -5,7 +5,6 @@
 #include "node/cli/common/blocks_text.h"
 #include "node/cli/demo/people.h"
 #include "node/cli/demo/session.h"
-#include "node/cli/harness/event_sender.h"
 #include "node/os/clock.h"
 
 namespace node::cli {
@@ -53,15 +52,15 @@ std::string demo_channel_id(DemoSlack::Workspace& workspace, const std::string& 
 
 }  // namespace
 
-std::string DemoSession::enter_channel(const std::string& user) {
-  std::string id;
+ChatActor DemoSession::enter_channel(const AddressedLine& line) {
+  ChatActor actor{user_id_of(line.user.value_or(user_)), "", line.peer};
   slack_.with([&](DemoSlack::Workspace& workspace) {
-    id = demo_channel_id(workspace, channel_);
-    workspace.directory().at(id).name = channel_;
-    workspace.directory().at(id).members.insert(user);
-    workspace.views().close(user);
+    actor.channel = demo_channel_id(workspace, channel_);
+    workspace.directory().at(actor.channel).name = channel_;
+    workspace.directory().at(actor.channel).members.insert(actor.user);
+    workspace.views().close(actor.user);
   });
-  return id;
+  return actor;
 }
 
 DemoSession::Messages DemoSession::visible_messages(const std::string& user) const {
@@ -111,91 +110,58 @@ crdt::Result<void> DemoSession::await_result(int peer, const std::string& user,
 }
 
 crdt::Result<void> DemoSession::perform_one(const SlackLine& line) {
-  const std::string user = user_id_of(line.user.value_or(user_));
-  const std::string channel = enter_channel(user);
-  const Messages before = visible_messages(user);
-  slack_.with([&](DemoSlack::Workspace& workspace) {
-    const std::string typed = line.command + " " + escape_typed(line.text);
-    last_call_ = signed_body(workspace.client().command(read_clock().wall, user, typed, channel),
-                             cluster_.signing_secret());
-  });
-  const auto body = send(line.peer, *last_call_);
-  if (!body) return body.error();
-  if (body->empty()) return await_result(line.peer, user, before);
-  crdt::Result<std::string> ts;
-  slack_.with([&](DemoSlack::Workspace& workspace) {
-    ts = workspace.responses().show_reply(read_clock().wall, user, channel, *body);
-  });
+  const ChatActor actor = enter_channel(line);
+  const Messages before = visible_messages(actor.user);
+  const auto ts = chat_.command(actor, line.command + " " + line.text);
   if (!ts) return ts.error();
+  if (ts->empty()) return await_result(line.peer, actor.user, before);
   last_reply_ts_ = *ts;
   printed_replies_.insert(*ts);
   return {};
 }
 
 crdt::Result<void> DemoSession::perform_one(const PressLine& line) {
-  const std::string user = user_id_of(line.user.value_or(user_));
-  const std::string channel = enter_channel(user);
-  Messages before = visible_messages(user);
+  const ChatActor actor = enter_channel(line);
+  Messages before = visible_messages(actor.user);
   // The last reply comes first, then other messages from the newest. Earlier replies are skipped.
   std::ranges::sort(before, std::greater(), [&](const ChannelMessage& one) {
     return std::pair(one.ts == last_reply_ts_, one.ts);
   });
-  crdt::Result<std::string> body = crdt::Error("no message shows the button " + line.label);
-  slack_.with([&](DemoSlack::Workspace& workspace) {
+  const auto sent = chat_.interact(line.peer, [&](slack::fake::Client& client) {
+    crdt::Result<std::string> body = crdt::Error("no message shows the button " + line.label);
     for (const ChannelMessage& message : before) {
       if (message.ts != last_reply_ts_ && printed_replies_.contains(message.ts)) continue;
-      for (const std::string& where : {channel, Directory::direct_channel(user)}) {
-        body = workspace.client().press_in_channel(read_clock().wall, user, line.label, where,
-                                                   message.ts);
-        if (body) return;
+      for (const std::string& where : {actor.channel, Directory::direct_channel(actor.user)}) {
+        body =
+            client.press_in_channel(read_clock().wall, actor.user, line.label, where, message.ts);
+        if (body) return body;
       }
     }
+    return body;
   });
-  if (!body) return body.error();
-  last_call_ = signed_body(*body, cluster_.signing_secret());
-  if (const auto sent = send(line.peer, *last_call_); !sent) return sent.error();
-  return await_result(line.peer, user, before);
-}
-
-crdt::Result<std::size_t> DemoSession::send_events_of(
-    int peer, const std::function<void(DemoSlack::Workspace&)>& action) {
-  if (!cluster_.running(peer)) return crdt::Error(name_of(peer) + " is down");
-  std::vector<slack::fake::OutgoingEvent> events;
-  slack_.with([&](DemoSlack::Workspace& workspace) {
-    action(workspace);
-    events = workspace.events().take();
-  });
-  for (const slack::fake::OutgoingEvent& event : events) {
-    last_call_ = signed_body(event.body, cluster_.signing_secret());
-    if (const auto sent = send(peer, *last_call_); !sent) return sent.error();
-  }
-  return events.size();
+  return sent ? await_result(line.peer, actor.user, before) : sent;
 }
 
 crdt::Result<void> DemoSession::perform_one(const SayLine& line) {
-  const std::string user = user_id_of(line.user.value_or(user_));
-  const std::string channel = enter_channel(user);
-  const Messages before = visible_messages(user);
-  const auto events = send_events_of(line.peer, [&](DemoSlack::Workspace& workspace) {
-    workspace.people().say(read_clock().wall, channel, user, escape_typed(line.text));
-  });
+  const ChatActor actor = enter_channel(line);
+  const Messages before = visible_messages(actor.user);
+  const auto events = chat_.say(actor, line.text);
   if (!events) return events.error();
-  if (*events > 1) return await_result(line.peer, user, before);  // The second is app_mention.
+  if (*events > 1) return await_result(line.peer, actor.user, before);  // One is app_mention.
   say("posted in #" + channel_);
   return {};
 }
 
 crdt::Result<void> DemoSession::perform_one(const PinLine& line) {
-  const std::string user = user_id_of(line.user.value_or(user_));
-  const std::string channel = enter_channel(user);
+  const ChatActor actor = enter_channel(line);
   std::string ts;
-  for (const ChannelMessage& message : slack_.messages(channel)) {
+  for (const ChannelMessage& message : slack_.messages(actor.channel)) {
     const bool matches = message.text.find(escape_typed(line.text)) != std::string::npos;
     if (matches && message.user != slack::fake::kBotUserId) ts = message.ts;
   }
   if (ts.empty()) return crdt::Error("no such message is in #" + channel_ + "; try 1> say TEXT");
-  const auto events = send_events_of(line.peer, [&](DemoSlack::Workspace& workspace) {
-    workspace.people().pin(read_clock().wall, channel, user, ts);
+  const auto events = chat_.send_events_of(line.peer, [&](DemoSlack::Workspace& workspace) {
+    workspace.people().pin(read_clock().wall, actor.channel, actor.user, ts);
   });
   if (!events) return events.error();
   say(*events == 0 ? "the message is already pinned" : "the message is pinned");

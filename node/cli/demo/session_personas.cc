@@ -4,7 +4,6 @@
 #include "node/cli/common/blocks_text.h"
 #include "node/cli/demo/people.h"
 #include "node/cli/demo/session.h"
-#include "node/cli/harness/event_sender.h"
 
 namespace node::cli {
 namespace {
@@ -52,10 +51,7 @@ crdt::Result<void> DemoSession::perform_one(const SubmitLine& line) {
   const std::string user = user_id_of(line.user.value_or(user_));
   slack::fake::ModalInput input;
   for (const auto& [field, text] : line.fields) input[field] = personas_.photo_or_text(text);
-  const auto submitted = slack_.submit_modal(user, input, [&](const std::string& body) {
-    return cluster_.send(line.peer, signed_body(body, cluster_.signing_secret()));
-  });
-  if (!submitted) return submitted.error();
+  if (auto submitted = chat_.submit({user, "", line.peer}, input); !submitted) return submitted;
   watch([this, user](const TextStyle& style) { return draw_modal(user, style); });
   return {};
 }

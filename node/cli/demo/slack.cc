@@ -1,5 +1,6 @@
 #include "node/cli/demo/slack.h"
 
+#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 #include <filesystem>
 #include <future>
@@ -52,6 +53,7 @@ struct DemoSlack::Impl {
 
   SlackSite site;
   Filter filter;
+  bool down = false;
   boost::asio::io_context io{1};
   HttpResponder responder{io, [this](const HttpRequest& request) { return answer(request); }};
   EventSender events{io};
@@ -77,7 +79,10 @@ crdt::Result<std::unique_ptr<DemoSlack>> DemoSlack::open(const std::vector<std::
         impl.origin, team == teams.front() ? kDemoToken : "",
         {.team = team, .client_id = kDemoClientId, .client_secret = kDemoClientSecret});
   }
-  impl.thread = std::thread([&impl] { impl.io.run(); });
+  impl.thread = std::thread([&impl] {
+    const auto work = boost::asio::make_work_guard(impl.io);  // Nothing is pending in an outage.
+    impl.io.run();
+  });
   return server;
 }
 
@@ -96,6 +101,25 @@ bool DemoSlack::sending_events() const {
   bool idle = false;
   impl_->run([&] { idle = impl_->events.idle(); });
   return !idle;
+}
+
+crdt::Result<void> DemoSlack::set_down(bool down) {
+  crdt::Result<void> done;
+  impl_->run([&] {
+    if (down == impl_->down) return;
+    done = down ? impl_->responder.suspend() : impl_->responder.resume();
+    if (!done) return;
+    impl_->down = down;
+    impl_->events.hold(down);
+  });
+  return done;
+}
+
+crdt::Result<void> DemoSlack::require_up() const {
+  bool down = false;
+  impl_->run([&] { down = impl_->down; });
+  if (down) return crdt::Error("Slack is down, so nothing was sent; bring it back with slack up");
+  return {};
 }
 
 void DemoSlack::filter_requests(Filter filter) {

@@ -48,6 +48,11 @@ class DemoSlack {
   void send_events_to(const std::vector<std::uint16_t>& ports, const std::string& signing_secret);
   [[nodiscard]] bool sending_events() const;
 
+  // While Slack is down, its port refuses connections and its events wait.
+  [[nodiscard]] crdt::Result<void> set_down(bool down);
+  // Returns the error that a user sees while Slack is down.
+  [[nodiscard]] crdt::Result<void> require_up() const;
+
   // Calls `filter` for each request. If it returns false, the request has no effect and no answer.
   using Filter = std::function<bool(const HttpRequest&)>;
   void filter_requests(Filter filter);

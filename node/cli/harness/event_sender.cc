@@ -28,8 +28,14 @@ void EventSender::set_receivers(std::vector<std::uint16_t> ports, std::string si
 
 void EventSender::send(std::string body, std::size_t retry) {
   if (ports_.empty()) return;
+  if (holding_) return held_.push_back({std::move(body), retry, {}});
   std::shuffle(ports_.begin(), ports_.end(), random_);
   try_next_peer({std::move(body), retry, ports_});
+}
+
+void EventSender::hold(bool holding) {
+  holding_ = holding;
+  for (Attempt& attempt : std::exchange(held_, {})) send(std::move(attempt.body), attempt.retry);
 }
 
 void EventSender::try_next_peer(Attempt attempt) {

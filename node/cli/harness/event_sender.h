@@ -27,6 +27,8 @@ class EventSender {
   // Events are discarded while there are no ports.
   void set_receivers(std::vector<std::uint16_t> ports, std::string signing_secret);
   void send(std::string body, std::size_t retry = 0);
+  // Holds back all events and retries, or sends those that were held.
+  void hold(bool holding);
 
   // Whether no request is in flight. A retry may still be scheduled.
   [[nodiscard]] bool idle() const { return web_.pending() == 0; }
@@ -48,6 +50,8 @@ class EventSender {
   std::vector<std::uint16_t> ports_;
   std::string signing_secret_;
   std::minstd_rand random_;
+  bool holding_ = false;
+  std::vector<Attempt> held_;
 };
 
 }  // namespace node::cli

@@ -4,9 +4,11 @@
 
 #include <cstddef>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "crdt/base/result.h"
 #include "node/core/event.h"
@@ -36,6 +38,14 @@ class HttpResponder {
   // Starts to accept connections. Returns "127.0.0.1:port".
   [[nodiscard]] crdt::Result<std::string> listen();
 
+  // Closes all connections and refuses new ones until resume(). The port stays reserved.
+  [[nodiscard]] crdt::Result<void> suspend();
+  [[nodiscard]] crdt::Result<void> resume();
+
+  // Answers 421 to a request whose Host header is not the result of listen(). This stops a web page
+  // that has pointed its own DNS name at loopback.
+  void refuse_other_hosts() { checks_host_ = true; }
+
  private:
   class Connection;
 
@@ -45,6 +55,10 @@ class HttpResponder {
   Handler handler_;
   std::string takeover_prefix_;
   Takeover takeover_;
+  std::string address_;
+  bool checks_host_ = false;
+  bool suspended_ = false;
+  std::vector<std::weak_ptr<Connection>> connections_;
 };
 
 }  // namespace node::cli

@@ -47,6 +47,7 @@ class Directory {
   [[nodiscard]] SlackChannel* find(const std::string& id);
   [[nodiscard]] SlackChannel& at(const std::string& id);  // REQUIRES that the channel exists.
   [[nodiscard]] const SlackChannel* named(std::string_view name) const;
+  [[nodiscard]] const std::map<std::string, SlackChannel>& all() const { return channels_; }
   // The old id no longer exists afterwards.
   void change_id(const std::string& id, const std::string& new_id);
 
