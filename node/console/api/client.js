@@ -1,0 +1,126 @@
+// Requests to /api/v1.
+
+import { sleep } from "./timing.js";
+
+const TIMEOUT_MS = 15_000;
+const WRITE_RETRY_DELAYS_MS = [300, 1000];
+const UNCONFIRMED_WRITES_MAX = 100;
+
+/** Fires "unauthorized" when a request finds that the session has ended. */
+export const apiEvents = new EventTarget();
+
+export class ApiError extends Error {
+  /**
+   * @param {number} status The HTTP status, or 0 if there was no response.
+   * @param {string} message
+   */
+  constructor(status, message) {
+    super(message.charAt(0).toUpperCase() + message.slice(1) + (/[.?!]$/.test(message) ? "" : "."));
+    this.status = status;
+    /** Whether the same request may succeed later. */
+    this.transient = status === 0 || status === 429 || status >= 500;
+  }
+}
+
+/**
+ * Returns a caught ApiError. Anything else is a bug and is thrown again.
+ * @param {unknown} error
+ */
+export function asApiError(error) {
+  if (error instanceof ApiError) return error;
+  throw error;
+}
+
+/** @typedef {Record<string, string | number | null | undefined>} Query */
+
+/**
+ * Returns "?a=1&b=2" without the empty parameters, or "".
+ * @param {Query} query
+ */
+export function queryString(query) {
+  const pairs = Object.entries(query).filter(([, value]) => value);
+  const text = pairs.map(([name, value]) => `${name}=${encodeURIComponent(`${value}`)}`).join("&");
+  return text && `?${text}`;
+}
+
+/**
+ * @param {string} path
+ * @param {Query} [query]
+ */
+export const apiUrl = (path, query = {}) => `../api/v1${path}${queryString(query)}`;
+
+/** @param {string} id */
+export const incidentPath = (id) => `/incidents/${id.split("/").map(encodeURIComponent).join("/")}`;
+
+/**
+ * Returns the response's JSON, or throws an ApiError.
+ * @param {string} method
+ * @param {string} path
+ * @param {{query?: Query, body?: object, key?: string, signal?: AbortSignal, timeoutMs?: number}}
+ *   [options]
+ * @returns {Promise<any>}
+ */
+export async function request(method, path, { query, body, key, signal, timeoutMs } = {}) {
+  const headers = new Headers({ "X-Muster-CSRF": "1" });
+  if (body) headers.set("Content-Type", "application/json");
+  if (key) headers.set("Idempotency-Key", key);
+  const timeout = AbortSignal.timeout(timeoutMs ?? TIMEOUT_MS);
+  const response = await fetch(apiUrl(path, query), {
+    method,
+    headers,
+    body: body && JSON.stringify(body),
+    cache: "no-store",
+    signal: signal ? AbortSignal.any([signal, timeout]) : timeout,
+  }).catch(() => null);
+  if (!response) throw new ApiError(0, "Muster did not answer");
+  const json = await response.json().catch(() => null);
+  if (response.ok && json) return json;
+  if (response.ok) throw new ApiError(0, "Muster's answer was incomplete");
+  if (response.status === 401 && path !== "/session") {
+    apiEvents.dispatchEvent(new Event("unauthorized"));
+  }
+  throw new ApiError(response.status, `${json?.error ?? `the server answered ${response.status}`}`);
+}
+
+/**
+ * The latest write to each route that may or may not have been applied.
+ * @type {Map<string, {text: string, key: string}>}
+ */
+const unconfirmed = new Map();
+
+// crypto.randomUUID() does not exist on plain-HTTP origins.
+function randomKey() {
+  const bytes = crypto.getRandomValues(new Uint8Array(16));
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+}
+
+/**
+ * Sends a change with an Idempotency-Key and retries transient failures. If it still fails, the next
+ * call with the same arguments uses the same key, so that the change is applied at most once.
+ * @param {string} method
+ * @param {string} path
+ * @param {object} [body]
+ * @returns {Promise<any>}
+ */
+export async function write(method, path, body) {
+  const route = `${method} ${path}`;
+  const text = JSON.stringify(body ?? null);
+  const previous = unconfirmed.get(route);
+  const key = previous?.text === text ? previous.key : randomKey();
+  unconfirmed.delete(route);
+  for (let attempt = 0; ; ++attempt) {
+    try {
+      return await request(method, path, { body, key });
+    } catch (caught) {
+      const { transient, status } = asApiError(caught);
+      if (transient && attempt < WRITE_RETRY_DELAYS_MS.length) {
+        await sleep(WRITE_RETRY_DELAYS_MS[attempt]);
+        continue;
+      }
+      // A 401 says nothing about the earlier attempts.
+      if (transient || status === 401) unconfirmed.set(route, { text, key });
+      if (unconfirmed.size > UNCONFIRMED_WRITES_MAX) unconfirmed.delete([...unconfirmed.keys()][0]);
+      throw caught;
+    }
+  }
+}

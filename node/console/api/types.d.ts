@@ -1,0 +1,152 @@
+// The parts of the API's responses that the console reads. docs/openapi.yaml describes them in full.
+
+export type Person = { id: string; name: string };
+export type Severity = { name: string; label: string };
+export type User = Person & { role: "operator" | "reader" | "responder"; guest: boolean };
+
+export type Session = {
+  user: User;
+  peer: { name: string; peers: number; reachable: number; read_only: boolean };
+};
+
+export type Settings = {
+  statuses: { name: string; finished: boolean }[];
+  severities: Severity[];
+  phases: string[];
+  playbooks: string[];
+};
+
+export type Summary = {
+  id: string;
+  title: string;
+  state: "open" | "resolved" | "undeclared";
+  phase: string | null;
+  severity: Severity | null;
+  lead: Person | null;
+  private: boolean;
+  channel: { id: string; name: string | null } | null;
+  started_at: string;
+  resolved_at: string | null;
+  updated_at: string;
+  open_tasks: number;
+  total_tasks: number;
+  conflict_count: number;
+};
+
+export type IncidentList = {
+  incidents: Summary[];
+  next: string | null;
+  partial: boolean;
+  version: string;
+};
+
+export type Task = {
+  id: string;
+  number: string;
+  text: string;
+  status: string;
+  finished: boolean;
+  removed: boolean;
+  assignees: Person[];
+  versions: { text: string; status: string };
+};
+
+export type Conflict = {
+  field: string;
+  label: string;
+  task: string | null;
+  version: string;
+  values: { choice: string; text: string; by: Person; at: string; shown: boolean }[];
+};
+
+export type Incident = Summary & {
+  version: string;
+  declared_by: Person | null;
+  roles: { name: string; person: Person }[];
+  latest_update: { text: string; by: Person; at: string } | null;
+  participants: Person[];
+  channel_error: string | null;
+  versions: { title: string; severity: string; lead: string; phase: string };
+  tasks: Task[];
+  conflicts: Conflict[];
+};
+
+export type TimelineEntry = { at: string; text: string; type: string; actor: Person | null };
+export type Result = { incident: Incident; remarks: string[] };
+
+export type Model = {
+  name: string;
+  state: "live" | "back_filling" | "catching_up" | "invalid";
+  built_in: boolean;
+  progress?: { done: number; total: number };
+  error?: string;
+  definition?: { description?: string; group_by?: string | string[] };
+};
+
+export type Row = Record<string, string | number | null>;
+export type ModelResult = Model & { columns: string[]; rows: Row[]; truncated: boolean };
+
+export type PeerStatus = {
+  name: string;
+  address: string;
+  state: string;
+  member: string;
+  member_for_s: number;
+  catching_up: boolean;
+  lag?: number;
+  lag_seconds?: number;
+  trouble?: string;
+  software?: string;
+};
+
+export type Backlog = {
+  waiting: number;
+  why_not?: string;
+  missing_scopes?: string[];
+  refused?: Record<string, string>;
+};
+
+export type Status = {
+  name: string;
+  software: string;
+  ready: boolean;
+  documents: number;
+  peers: PeerStatus[];
+  boards: Backlog;
+  backlogs?: Record<string, Backlog>;
+  system?: { store_bytes: number; disk_free_bytes: number };
+};
+
+export type Finding = { name: string; what: string; todo: string; wrong: boolean };
+export type Cluster = { status: Status; findings: Finding[] };
+
+export type Webhook = {
+  name: string;
+  host: string;
+  events: string[];
+  waiting: number;
+  last_success_at: string | null;
+  last_failure: { at: string; error: string; attempts: number } | null;
+  given_up: number;
+};
+
+export type SignIn = {
+  subject: string;
+  user: User;
+  sessions: number;
+  signed_in_at: string;
+  expires_at: string;
+};
+
+export type Pair = { name: string; picture: string; picture_state: string; picture_error: string };
+
+export type PersonaUser = {
+  team: string;
+  user: string;
+  name: string;
+  state: string;
+  emoji: string;
+  queue: string;
+  error: string;
+  pairs: Record<string, Pair>;
+};

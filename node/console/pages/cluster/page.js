@@ -1,0 +1,101 @@
+// The cluster as this peer sees it.
+
+import { resourceAt } from "../../api/resource.js";
+import { session } from "../../api/session.js";
+import { h } from "../../ui/dom.js";
+import { bytes, duration } from "../../ui/format.js";
+import { icon } from "../../ui/icons.js";
+import { badge, card, empty, loaded, pageHead, stats, table } from "../../ui/widgets.js";
+import { backlogsOf, backlogView, webhooksView } from "./deliveries.js";
+import { signInsSection } from "./sign_ins.js";
+import { isUnreachable, lagText, linkOf, topologyView } from "./topology.js";
+
+/** @import { Resource } from "../../api/resource.js" */
+/** @import { Cluster, Finding, PeerStatus, Status, Webhook } from "../../api/types.js" */
+
+const STATUS_POLL_MS = 1500;
+const WEBHOOKS_POLL_MS = 5000;
+
+/** @param {Status} status */
+function figuresView(status) {
+  const { peers, system } = status;
+  const waiting = backlogsOf(status).reduce((sum, [, backlog]) => sum + backlog.waiting, 0);
+  const reachable = peers.filter((peer) => !isUnreachable(peer)).length + 1;
+  return stats([
+    ["Reachable peers", `${reachable} of ${peers.length + 1}`],
+    ["Longest lag", duration(Math.max(0, ...peers.map((peer) => peer.lag_seconds ?? 0)))],
+    ["Waiting for Slack", waiting.toLocaleString()],
+    ["Free disk space", system ? bytes(system.disk_free_bytes) : "–"],
+  ]);
+}
+
+/** @param {Finding[]} findings */
+function healthView(findings) {
+  const sorted = [...findings].sort((a, b) => Number(b.wrong) - Number(a.wrong));
+  return card("Health", null, findings.length === 0
+    ? empty("ok", "All checks pass", "This peer reports no problems.", null, "success")
+    : h("ul.items", sorted.map(({ name, what, todo, wrong }) =>
+      h("li.finding", { class: wrong ? "danger" : "info" },
+        icon(wrong ? "alert" : "info"),
+        h("div.grow",
+          h("p.prose", h("span.visually-hidden", wrong ? "Problem: " : "Note: "), what),
+          h("p.muted.small.prose", todo),
+          h("p.muted.mono", name))))));
+}
+
+/** @param {PeerStatus} peer */
+function peerRow(peer) {
+  const { label, tone } = linkOf(peer);
+  return {
+    key: peer.name,
+    cells: [
+      h("strong", peer.name),
+      [
+        h("div.row", badge(tone, label), isUnreachable(peer) &&
+          h("span.muted.small", `${peer.member} for ${duration(peer.member_for_s)}`)),
+        peer.trouble && h("p.muted.small.trouble", peer.trouble),
+      ],
+      lagText(peer),
+      h("span.mono", peer.address),
+      peer.software ?? "–",
+    ],
+  };
+}
+
+/** @param {Cluster} cluster */
+function clusterView({ status, findings }) {
+  const headings = ["Peer", "Link", "Replication", "Address", "Software"];
+  const alone = status.peers.length === 0;
+  return [
+    figuresView(status),
+    h("div.cluster-columns",
+      h("div.stack",
+        card("Links", h("span.muted.small", status.software), alone
+          ? empty("cluster", "This peer is alone", "Add peers so that Muster survives its failure.")
+          : topologyView(status)),
+        backlogView(status)),
+      healthView(findings)),
+    !alone && card("Peers", null, table("Peers", headings, status.peers.map(peerRow))),
+  ];
+}
+
+/**
+ * @param {AbortSignal} signal
+ * @returns {import("../../router.js").Page}
+ */
+export function clusterPage(signal) {
+  /** @type {Resource<Cluster>} */
+  const cluster = resourceAt(signal, "/cluster");
+  /** @type {Resource<{webhooks: Webhook[]}>} */
+  const webhooks = resourceAt(signal, "/webhooks");
+  cluster.poll(STATUS_POLL_MS);
+  webhooks.poll(WEBHOOKS_POLL_MS);
+  const signIns = session.current?.user.role === "operator" ? signInsSection(signal) : null;
+  const view = () => [
+    pageHead("Cluster", `As ${cluster.data?.status.name ?? "this peer"} sees it.`),
+    loaded(cluster, clusterView),
+    webhooksView(webhooks),
+    signIns?.(),
+  ];
+  return { title: "Cluster", view };
+}

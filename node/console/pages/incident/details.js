@@ -1,0 +1,113 @@
+// An incident's severity, phase and people.
+
+import { editText } from "../../ui/dialog.js";
+import { h } from "../../ui/dom.js";
+import { clock, date, titleOf } from "../../ui/format.js";
+import { icon } from "../../ui/icons.js";
+import { pick, pickPerson } from "../../ui/picker.js";
+import { button, card, person } from "../../ui/widgets.js";
+import { phaseLabel, severityBadge } from "./labels.js";
+
+/** @import { Incident, Person } from "../../api/types.js" */
+/** @import { Child } from "../../ui/dom.js" */
+/** @import { IncidentStore } from "./store.js" */
+
+/**
+ * @param {string} label
+ * @param {Child} value
+ * @param {false | ((event: Event) => void)} [edit]
+ */
+function property(label, value, edit) {
+  const content = value ?? h("span.muted", "Not set");
+  return h("div.property", { key: label }, h("dt", label), h("dd", edit
+    ? button([h("span.visually-hidden", `${label}: `), h("span.grow", content), icon("down")],
+      { class: "quiet chooser", "aria-haspopup": "dialog", onclick: edit })
+    : content));
+}
+
+/**
+ * @param {IncidentStore} store
+ * @param {Incident} incident
+ */
+function mainProperties(store, incident) {
+  const { severity, phase, lead } = incident;
+  const settings = store.settings.data;
+  /** @type {(name: "severity" | "phase" | "lead", value: string | null) => unknown} */
+  const set = (name, value) =>
+    store.attempt("PATCH", "", { [name]: value, versions: { [name]: incident.versions[name] } });
+  const severities = (settings?.severities ?? []).map((each) => ({
+    key: each.name,
+    label: severityBadge(each, settings),
+    chosen: each.name === severity?.name,
+    choose: () => set("severity", each.name),
+  }));
+  const phases = (settings?.phases ?? []).map((each) => ({
+    key: each,
+    label: phaseLabel(each),
+    chosen: each === phase,
+    choose: () => set("phase", each),
+  }));
+  const editable = store.editable && settings !== null;
+  return [
+    property("Severity", severityBadge(severity, settings),
+      editable && ((event) => pick(event, "Severity", severities))),
+    property("Phase", phaseLabel(phase), editable && ((event) => pick(event, "Phase", phases))),
+    property("Lead", lead && person(lead), editable && ((event) => pickPerson(event, {
+      label: "Lead",
+      chosen: lead ? [lead] : [],
+      none: "No lead",
+      choose: (who) => set("lead", who?.id ?? null),
+    }))),
+  ];
+}
+
+/**
+ * @param {IncidentStore} store
+ * @param {{name: string, person: Person}} role
+ */
+function roleProperty(store, { name, person: holder }) {
+  const label = `${titleOf(name)} role`;
+  return property(label, person(holder), store.editable && ((event) => pickPerson(event, {
+    label,
+    chosen: [holder],
+    none: "Remove the role",
+    choose: (who) => store.attempt("PATCH", "", { roles: { [name]: who?.id ?? null } }),
+  })));
+}
+
+/** @param {IncidentStore} store */
+function addRoleButton(store) {
+  /** @param {Person | null} who */
+  const choose = (who) => who && editText({
+    name: store.draftName("role"),
+    title: `Give ${who.name} a role`,
+    label: "Role, such as comms or scribe",
+    value: "",
+    send: (name) => store.send("PATCH", "", { roles: { [name]: who.id } }),
+  });
+  return button([icon("plus"), "Add role"], {
+    class: "quiet compact",
+    onclick: (/** @type {Event} */ event) =>
+      pickPerson(event, { label: "Role holder", chosen: [], choose }),
+  });
+}
+
+/** @param {string} time */
+const moment = (time) => h("time", { datetime: time }, `${date(time)}, ${clock(time)}`);
+
+/**
+ * @param {IncidentStore} store
+ * @param {Incident} incident
+ */
+export function detailsView(store, incident) {
+  const { declared_by, resolved_at, participants } = incident;
+  return h("div.details", card("Details", store.editable && addRoleButton(store),
+    h("dl.properties",
+      mainProperties(store, incident),
+      incident.roles.filter(({ name }) => name !== "lead").map((role) => roleProperty(store, role))),
+    h("dl.properties",
+      property("Started", moment(incident.started_at)),
+      resolved_at && property("Resolved", moment(resolved_at)),
+      declared_by && property("Declared by", person(declared_by)),
+      participants.length > 0 && property("Participants", h("div.row", participants.map(person))))));
+}

@@ -1,0 +1,52 @@
+// The badges that describe an incident, in the list and on its page.
+
+import { resourceAt } from "../../api/resource.js";
+import { h } from "../../ui/dom.js";
+import { titleOf } from "../../ui/format.js";
+import { icon } from "../../ui/icons.js";
+import { badge } from "../../ui/widgets.js";
+
+/** @import { Resource } from "../../api/resource.js" */
+/** @import { Settings, Severity, Summary } from "../../api/types.js" */
+/** @import { Tone } from "../../ui/widgets.js" */
+
+const SETTINGS_POLL_MS = 60_000;
+
+/** @type {Tone[]} From the highest severity down. */
+const SEVERITY_TONES = ["danger", "warning", "info"];
+
+/** @type {Map<string | null, Tone>} */
+const PHASE_TONES = new Map([
+  ["investigating", "danger"],
+  ["identified", "warning"],
+  ["monitoring", "info"],
+  ["resolved", "success"],
+]);
+
+/** @param {AbortSignal} signal */
+export function loadSettings(signal) {
+  return /** @type {Resource<Settings>} */ (resourceAt(signal, "/settings")).poll(SETTINGS_POLL_MS);
+}
+
+/**
+ * @param {Severity | null} severity
+ * @param {Settings | null} settings
+ */
+export function severityBadge(severity, settings) {
+  if (!severity) return null;
+  const rank = settings?.severities.findIndex(({ name }) => name === severity.name) ?? -1;
+  return badge(SEVERITY_TONES[rank] ?? "neutral", severity.label);
+}
+
+/** @param {string | null} phase */
+export function phaseLabel(phase) {
+  return h("span.phase", h("span.dot", { class: PHASE_TONES.get(phase) ?? "neutral" }),
+    phase ? titleOf(phase) : "Not declared");
+}
+
+/** @param {Summary} incident */
+export function channelLabel({ channel, private: isPrivate }) {
+  return h("span.channel", icon(isPrivate ? "lock" : "hash"),
+    isPrivate && h("span.visually-hidden", "Private: "),
+    h("bdi", channel ? (channel.name ?? channel.id) : "No Slack channel yet"));
+}

@@ -1,0 +1,131 @@
+// The live page of one incident.
+
+import { apiUrl } from "../../api/client.js";
+import { session } from "../../api/session.js";
+import { editText } from "../../ui/dialog.js";
+import { h } from "../../ui/dom.js";
+import { duration, secondsBetween } from "../../ui/format.js";
+import { icon } from "../../ui/icons.js";
+import {
+  banner, button, card, empty, iconButton, loaded, person, prose, timeAgo,
+} from "../../ui/widgets.js";
+import { conflictsView } from "./conflicts.js";
+import { detailsView } from "./details.js";
+import { historyBar, historyButton } from "./history.js";
+import { channelLabel, phaseLabel, severityBadge } from "./labels.js";
+import { IncidentStore } from "./store.js";
+import { TaskList } from "./tasks.js";
+import { Timeline } from "./timeline.js";
+
+/** @import { Incident } from "../../api/types.js" */
+
+export class IncidentPage {
+  #store;
+  #tasks;
+  #timeline;
+
+  /**
+   * @param {AbortSignal} signal
+   * @param {string} id
+   * @param {string | null} at
+   */
+  constructor(signal, id, at) {
+    this.#store = new IncidentStore(signal, id, at);
+    this.#tasks = new TaskList(this.#store);
+    this.#timeline = new Timeline(this.#store);
+  }
+
+  get title() {
+    return this.#store.live.data?.title ?? "Incident";
+  }
+
+  view() {
+    const { at, live, past } = this.#store;
+    const shown = at && live.data ? past : live;
+    const failure = shown.data && !session.outage && shown.error;
+    return [
+      h("a.back", { href: "#/incidents" }, icon("left"), "Incidents"),
+      shown.data ? this.#head(shown.data) : h("h1.visually-hidden", this.title),
+      live.data && historyBar(this.#store),
+      failure && banner("warning", "alert", "This page may be out of date.", failure.message),
+      shown.data ? this.#body(shown.data) : h("div.card", live.error?.status === 404
+        ? empty("search", "Incident not found",
+          "It does not exist, it is private, or it has not reached this peer yet.")
+        : loaded(shown, () => null)),
+    ];
+  }
+
+  /** @param {Incident} incident */
+  #head(incident) {
+    const store = this.#store;
+    const rename = () => editText({
+      name: store.draftName("title"),
+      title: "Rename the incident",
+      label: "Title",
+      value: incident.title,
+      send: (title) =>
+        store.send("PATCH", "", { title, versions: { title: incident.versions.title } }),
+    });
+    const postmortem = apiUrl(`${store.path}/postmortem`, { format: "md" });
+    return h("div.page-head",
+      h("div.grow.stack.tight",
+        h("div.title", h("h1.prose", incident.title),
+          store.editable && iconButton("edit", "Rename", { onclick: rename })),
+        h("div.facts",
+          severityBadge(incident.severity, store.settings.data),
+          phaseLabel(incident.phase),
+          this.#age(incident),
+          channelLabel(incident))),
+      h("div.row",
+        historyButton(store),
+        h("a.button", { href: postmortem, download: true }, icon("download"), "Postmortem"),
+        store.editable && incident.state !== "undeclared" && this.#resolveButton(incident)));
+  }
+
+  /** @param {Incident} incident */
+  #age({ state, started_at, resolved_at }) {
+    if (state === "undeclared") return null;
+    const seconds = secondsBetween(started_at, resolved_at ?? this.#store.at);
+    const text = seconds < 60 ? "under a minute" : duration(seconds - (seconds % 60));
+    return h("span.channel", icon("clock"), `${resolved_at ? "Lasted" : "Open for"} ${text}`);
+  }
+
+  /** @param {Incident} incident */
+  #resolveButton({ state, versions }) {
+    const open = state === "open";
+    const body = { phase: open ? "resolved" : "investigating", versions: { phase: versions.phase } };
+    // The second click of a double click must not undo the first.
+    const onclick = (/** @type {MouseEvent} */ event) =>
+      event.detail < 2 && this.#store.attempt("PATCH", "", body);
+    return button([icon(open ? "check" : "undo"), open ? "Resolve" : "Reopen"],
+      { class: open && "primary", onclick });
+  }
+
+  /** @param {Incident} incident */
+  #body(incident) {
+    const update = incident.latest_update;
+    return [
+      !this.#store.at && channelNotice(incident),
+      conflictsView(this.#store, incident),
+      h("div.incident-columns",
+        h("div.stack",
+          update && card("Latest update",
+            h("span.row.muted.small", person(update.by), timeAgo(update.at)),
+            h("p.card-body", prose(update.text))),
+          this.#tasks.view(incident),
+          this.#timeline.view()),
+        detailsView(this.#store, incident)),
+    ];
+  }
+}
+
+/** @param {Incident} incident */
+function channelNotice({ channel, channel_error }) {
+  if (channel) return null;
+  if (channel_error) {
+    return banner("warning", "alert", "Slack refused to create the channel.",
+      `You can keep working here. Slack's reason: ${channel_error}`);
+  }
+  return banner("info", "hash", "This incident has no Slack channel yet.",
+    "Muster creates it and posts the board as soon as Slack answers.");
+}

@@ -1,0 +1,122 @@
+// One incident's live data, its past states, and the changes that the user makes to it.
+
+import { asApiError, incidentPath, request, write } from "../../api/client.js";
+import { Resource } from "../../api/resource.js";
+import { session } from "../../api/session.js";
+import { replaceAddress } from "../../router.js";
+import { ask } from "../../ui/dialog.js";
+import { draftOf } from "../../ui/draft.js";
+import { toast } from "../../ui/toasts.js";
+import { loadSettings } from "./labels.js";
+
+/** @import { Incident, TimelineEntry } from "../../api/types.js" */
+/** @typedef {Record<string, unknown>} Body */
+
+export class IncidentStore {
+  #id;
+  #openedId;
+  /** @type {Set<string>} The changes that attempt() is sending. */
+  #sending = new Set();
+
+  /**
+   * @param {AbortSignal} signal
+   * @param {string} id
+   * @param {string | null} at
+   */
+  constructor(signal, id, at) {
+    this.#id = this.#openedId = id;
+    /** The time that the page shows, or null for the present. */
+    this.at = at && !Number.isNaN(Date.parse(at)) ? at : null;
+    this.settings = loadSettings(signal);
+    /** @type {Resource<{timeline: TimelineEntry[]}>} */
+    this.timeline = new Resource(signal, () => request("GET", `${this.path}/timeline`, { signal }));
+    /** @type {Resource<Incident>} */
+    this.past = new Resource(signal,
+      () => request("GET", this.path, { query: { at: this.at }, signal }));
+    /** @type {Resource<Incident>} */
+    this.live = new Resource(signal, () => request("GET", this.path, { signal }));
+    this.live.follow(async (incident) => {
+      if (signal.aborted) return null;
+      this.#id = incident.id; // It differs after a merge.
+      replaceAddress(this.path, { at: this.at });
+      // Loaded second, so that they are at least as new as the version that is watched.
+      const [timeline] = await Promise.all([this.timeline.load(), this.at && this.past.load()]);
+      return timeline && { incident: incident.id, version: incident.version };
+    });
+  }
+
+  get path() {
+    return incidentPath(this.#id);
+  }
+
+  get editable() {
+    return session.canWrite && !this.at;
+  }
+
+  /** @param {string} name */
+  draftName(name) {
+    return `${this.#openedId} ${name}`;
+  }
+
+  /** @param {string} name */
+  draft(name) {
+    return draftOf(this.draftName(name));
+  }
+
+  /** @param {string | null} at Null returns to the present. */
+  async travel(at) {
+    if (!this.at) this.past.data = this.live.data; // Avoids a blank page while the past loads.
+    this.at = at;
+    replaceAddress(this.path, { at });
+    if (at) await this.past.load();
+  }
+
+  /**
+   * Sends a change, and throws an ApiError if it fails. If the change names the versions that the
+   * user saw and somebody else was faster, the user decides which value stays.
+   * @param {string} method
+   * @param {string} route Below the incident's path.
+   * @param {Body} [body]
+   * @returns {Promise<void>}
+   */
+  async send(method, route, body) {
+    try {
+      /** @type {{remarks?: string[], reply?: string}} */
+      const { remarks = [], reply } = await write(method, this.path + route, body);
+      for (const text of reply ? [reply] : remarks) toast(text);
+    } catch (caught) {
+      const { status, message } = asApiError(caught);
+      if (status !== 409 || !body?.versions) throw caught;
+      const title = "Someone else changed this first";
+      if (await ask({ title, text: message, yes: "Use mine", no: "Keep theirs" })) {
+        return this.send(method, route, { ...body, versions: undefined });
+      }
+    }
+    await this.live.load();
+  }
+
+  /**
+   * Like send(), for a control without a form: it ignores a double click, and reports a failure in
+   * a toast. Returns whether the request succeeded.
+   * @param {string} method
+   * @param {string} route
+   * @param {Body} [body]
+   * @returns {Promise<boolean>}
+   */
+  async attempt(method, route, body) {
+    const change = JSON.stringify([method, route, body]);
+    if (this.#sending.has(change)) return false;
+    this.#sending.add(change);
+    try {
+      await this.send(method, route, body);
+      return true;
+    } catch (caught) {
+      const { message, transient } = asApiError(caught);
+      const retry = { label: "Try again", run: () => this.attempt(method, route, body) };
+      toast(message, { failed: true, action: transient ? retry : undefined });
+      return false;
+    } finally {
+      this.#sending.delete(change);
+    }
+  }
+}

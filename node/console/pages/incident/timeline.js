@@ -1,0 +1,108 @@
+// An incident's timeline, newest first, below the form for updates and notes.
+
+import { h } from "../../ui/dom.js";
+import { submitOnControlEnter } from "../../ui/draft.js";
+import { clock, date, dateTime, titleOf } from "../../ui/format.js";
+import { icon } from "../../ui/icons.js";
+import { button, card, formError, loaded, prose, segments, select } from "../../ui/widgets.js";
+
+/** @import { TimelineEntry } from "../../api/types.js" */
+/** @import { IconName } from "../../ui/icons.js" */
+/** @import { Tone } from "../../ui/widgets.js" */
+/** @import { IncidentStore } from "./store.js" */
+
+const ENTRIES_PER_STEP = 50;
+
+/** @type {[RegExp, IconName, Tone][]} The first pattern that matches an event's type applies. */
+const MARKS = [
+  [/resolved/, "check", "success"],
+  [/^alert/, "bell", "danger"],
+  [/declared|reopened/, "flag", "danger"],
+  [/^update/, "message", "accent"],
+  [/^note|^message/, "note", "info"],
+  [/lead|role|assign/, "person", "neutral"],
+  [/^task/, "ok", "neutral"],
+];
+
+export class Timeline {
+  #store;
+  #shown = ENTRIES_PER_STEP;
+  #phase = "";
+
+  /** @param {IncidentStore} store */
+  constructor(store) {
+    this.#store = store;
+  }
+
+  view() {
+    return card("Timeline", null,
+      this.#store.editable && this.#composer(),
+      loaded(this.#store.timeline, ({ timeline }) => this.#entries(timeline)));
+  }
+
+  #composer() {
+    const store = this.#store;
+    const draft = store.draft("post");
+    // Stored with the text, so that an unsent note does not come back as an update.
+    const kind = store.draft("post kind");
+    const isNote = kind.text === "note";
+    /** @param {string} text */
+    const send = async (text) => {
+      if (isNote) return store.send("POST", "/timeline", { text });
+      await store.send("POST", "/updates", { text, phase: this.#phase || undefined });
+      this.#phase = "";
+    };
+    const phases = (store.settings.data?.phases ?? []).map((name) => [name, titleOf(name)]);
+    return h("form.composer.stack.tight", { onsubmit: draft.submit(send) },
+      h("textarea.input", {
+        ...draft.input,
+        rows: 2,
+        placeholder: isNote ? "Record a finding on the timeline" : "Tell everyone where things stand",
+        "aria-label": isNote ? "Note" : "Update",
+        "aria-keyshortcuts": "u",
+        onkeydown: submitOnControlEnter,
+      }),
+      formError(draft.error),
+      h("div.row",
+        segments("Kind of entry", [["", "Update"], ["note", "Note"]], kind.text,
+          (value) => (kind.text = value)),
+        !isNote && select([["", "Keep the phase"], ...phases], this.#phase,
+          (phase) => (this.#phase = phase), { "aria-label": "New phase" }),
+        button(isNote ? "Add note" : "Post update",
+          { type: "submit", class: "primary", "aria-disabled": draft.busy })));
+  }
+
+  /** @param {TimelineEntry[]} timeline */
+  #entries(timeline) {
+    const limit = this.#store.at ? Date.parse(this.#store.at) : Infinity;
+    const entries = timeline.filter(({ at }) => Date.parse(at) <= limit);
+    if (entries.length === 0) return h("p.card-body.muted", "Nothing has happened yet.");
+    const recent = entries.slice(-this.#shown).reverse();
+    const older = entries.length - recent.length;
+    return [
+      h("ol.timeline", recent.flatMap((entry, index) => [
+        (index === 0 || date(recent[index - 1].at) !== date(entry.at)) &&
+          h("li.day", date(entry.at)),
+        this.#entry(entry, entries.length - index),
+      ])),
+      older > 0 && h("div.card-body", button(`Show older entries (${older})`,
+        { onclick: () => (this.#shown += ENTRIES_PER_STEP) })),
+    ];
+  }
+
+  /**
+   * @param {TimelineEntry} entry
+   * @param {number} key
+   */
+  #entry({ at, text, type }, key) {
+    const [, name = "edit", tone = "neutral"] = MARKS.find(([kind]) => kind.test(type)) ?? [];
+    return h("li.entry", { key },
+      h("span.mark", { class: tone }, icon(name)),
+      h("p.grow", prose(text)),
+      button(h("time", { datetime: at }, clock(at)), {
+        class: "quiet compact",
+        title: `Show the incident as of ${dateTime(at)}`,
+        onclick: () => this.#store.travel(at),
+      }));
+  }
+}

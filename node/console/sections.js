@@ -1,0 +1,61 @@
+// The console's sections, and the roles that may open them.
+
+import { clusterPage } from "./pages/cluster/page.js";
+import { IncidentPage } from "./pages/incident/page.js";
+import { IncidentListPage } from "./pages/incident_list.js";
+import { insightsPage } from "./pages/insights/page.js";
+import { personasPage } from "./pages/personas.js";
+import { h } from "./ui/dom.js";
+import { empty } from "./ui/widgets.js";
+
+/** @import { User } from "./api/types.js" */
+/** @import { Page, Route } from "./router.js" */
+/**
+ * @typedef {{path: string, title: string, icon: import("./ui/icons.js").IconName,
+ *   open: (signal: AbortSignal, route: Route) => Page}} Section
+ */
+
+/** @type {Section[]} */
+const SECTIONS = [
+  {
+    path: "incidents",
+    title: "Incidents",
+    icon: "alert",
+    open: (signal, { parts, query }) => parts.length > 1
+      ? new IncidentPage(signal, parts.slice(1).join("/"), query.get("at"))
+      : new IncidentListPage(signal, query),
+  },
+  { path: "insights", title: "Insights", icon: "chart", open: insightsPage },
+  { path: "cluster", title: "Cluster", icon: "cluster", open: clusterPage },
+  { path: "personas", title: "Personas", icon: "person", open: personasPage },
+];
+
+/** @param {User} user */
+export const sectionsOf = (user) => (user.role === "responder" ? SECTIONS.slice(0, 1) : SECTIONS);
+
+/** @param {Route} route */
+export const sectionAt = ({ parts }) =>
+  SECTIONS.find(({ path }) => path === (parts[0] ?? "incidents"));
+
+/**
+ * @param {Route} route
+ * @param {User} user
+ * @param {AbortSignal} signal Aborts when the page is left.
+ * @returns {Page}
+ */
+export function openPage(route, user, signal) {
+  const section = sectionAt(route);
+  if (section && sectionsOf(user).includes(section)) return section.open(signal, route);
+  const title = section ? "No access" : "Page not found";
+  const text = section
+    ? `${section.title} needs the reader or operator role.`
+    : "The console has no page at this address.";
+  const back = () => h("a.button", { href: "#/incidents" }, "Go to incidents");
+  return {
+    title,
+    view: () => [
+      h("h1.visually-hidden", title),
+      h("div.card", empty(section ? "lock" : "search", title, text, back())),
+    ],
+  };
+}

@@ -1,0 +1,100 @@
+// What surrounds every page: the navigation, the user, and the state of the connection.
+
+import { asApiError } from "./api/client.js";
+import { session } from "./api/session.js";
+import { currentRoute } from "./router.js";
+import { sectionAt, sectionsOf } from "./sections.js";
+import { openDialog } from "./ui/dialog.js";
+import { h } from "./ui/dom.js";
+import { plural, titleOf } from "./ui/format.js";
+import { icon } from "./ui/icons.js";
+import { toast, toastsView } from "./ui/toasts.js";
+import { avatar, banner, button, iconButton } from "./ui/widgets.js";
+
+/** @import { Session, User } from "./api/types.js" */
+
+const SHORTCUTS = [
+  ["1 2 3 4", "Go to a section"],
+  ["/", "Search"],
+  ["j k", "Next or previous row"],
+  ["n", "Declare an incident"],
+  ["t", "Add a task"],
+  ["u", "Write an update or a note"],
+  ["Ctrl Enter", "Post it"],
+  ["[ ]", "Step back or forward in time"],
+  ["Esc", "Leave a field or close a dialog"],
+];
+
+function showShortcuts() {
+  openDialog("Keyboard shortcuts", (close) => h("div.stack",
+    h("h2", "Keyboard shortcuts"),
+    h("dl.stack.tight", SHORTCUTS.map(([keys, effect]) => h("div.row",
+      h("dt.grow", effect), h("dd.row", keys.split(" ").map((key) => h("kbd", key)))))),
+    h("div.row.end", button("Close", { onclick: close }))));
+}
+
+async function signOut() {
+  try {
+    await session.signOut();
+  } catch (caught) {
+    toast(`You are still signed in. ${asApiError(caught).message}`, { failed: true });
+  }
+}
+
+/** @param {User} user */
+function navigation(user) {
+  const sections = sectionsOf(user);
+  const current = sectionAt(currentRoute());
+  return h("nav", { "aria-label": "Sections", class: sections.length === 1 && "single" },
+    sections.map((section, index) => h("a", {
+      href: `#/${section.path}`,
+      "aria-current": section === current ? "page" : null,
+      "aria-keyshortcuts": `${index + 1}`,
+    }, icon(section.icon), section.title)));
+}
+
+/** @param {Session["peer"]} peer */
+function peerState({ name, peers, reachable }) {
+  const tone = reachable < peers ? "warning" : "success";
+  return h("div.peer-state", h("span.dot", { class: session.outage ? "danger" : tone }),
+    h("span.name", name),
+    h("span.muted", session.outage ? "offline" : `${reachable} of ${plural(peers, "peer")}`));
+}
+
+/** @param {Session["peer"]} peer */
+function connectionNotice({ name, peers, reachable, read_only }) {
+  if (session.outage) {
+    return banner("danger", "alert", `Cannot reach ${name}.`,
+      "This page may be out of date. It reconnects by itself and keeps what you type.");
+  }
+  if (read_only) {
+    return banner("warning", "lock", `${name} is read-only.`, "Use another peer to make changes.");
+  }
+  return reachable < peers && banner("warning", "conflict",
+    `${name} is cut off from ${peers - reachable} of ${plural(peers - 1, "other peer")}.`,
+    "You can keep working. Changes on both sides merge when the peers reconnect.");
+}
+
+/**
+ * @param {Session} current
+ * @param {import("./router.js").Page} page
+ */
+export function shellView({ user, peer }, page) {
+  const skip = () => document.querySelector("main")?.focus();
+  return h("div.shell",
+    h("header.sidebar",
+      button("Skip to content", { class: "skip", onclick: skip }),
+      h("a.brand", { href: "#/incidents" }, h("img", { src: "logo.svg", alt: "" }), "Muster"),
+      navigation(user),
+      peerState(peer),
+      h("div.account",
+        avatar(user),
+        h("div.grow", h("bdi.name", user.name), h("div.muted", titleOf(user.role))),
+        iconButton("keyboard", "Keyboard shortcuts",
+          { onclick: showShortcuts, "aria-keyshortcuts": "?" }),
+        iconButton("signOut", "Sign out", { onclick: signOut }))),
+    h("main", { tabindex: -1 },
+      h("div.connection", { role: "status" }, connectionNotice(peer)),
+      h("div.page.stack", { key: currentRoute().parts[0] }, page.view()),
+      toastsView()));
+}

@@ -1,0 +1,70 @@
+// Text that the user is writing. It outlives redraws, failed writes, page changes and the end of a
+// session.
+
+import { asApiError } from "../api/client.js";
+import { redraw } from "./dom.js";
+
+const DRAFTS_MAX = 200;
+
+export class Draft {
+  text = "";
+  error = "";
+  busy = false;
+
+  /** The properties that connect an input to this draft. */
+  get input() {
+    /** @param {{target: HTMLInputElement}} event */
+    const oninput = (event) => (this.text = event.target.value);
+    return { value: this.text, oninput, autocomplete: "off" };
+  }
+
+  /**
+   * Returns a form's submit listener. It removes the text only once `send` has succeeded, and keeps
+   * what was typed in the meantime.
+   * @param {(text: string) => Promise<unknown>} send
+   */
+  submit(send) {
+    return async (/** @type {Event} */ event) => {
+      event.preventDefault();
+      const sent = this.text;
+      if (this.busy) return;
+      this.error = sent.trim() ? "" : "Enter some text first.";
+      if (this.error) return;
+      this.busy = true;
+      try {
+        await send(sent.trim());
+        if (this.text.startsWith(sent)) this.text = this.text.slice(sent.length);
+      } catch (caught) {
+        const { message, transient } = asApiError(caught);
+        this.error = transient ? `${message} Your text is kept; it is safe to try again.` : message;
+      } finally {
+        this.busy = false;
+        redraw();
+      }
+    };
+  }
+}
+
+/** @type {Map<string, Draft>} In the order of their last use. */
+const drafts = new Map();
+
+/** @param {string} name */
+export function draftOf(name) {
+  const draft = drafts.get(name) ?? new Draft();
+  drafts.delete(name);
+  drafts.set(name, draft);
+  if (drafts.size > DRAFTS_MAX) drafts.delete([...drafts.keys()][0]);
+  return draft;
+}
+
+export function clearDrafts() {
+  drafts.clear();
+}
+
+/**
+ * A keydown listener that submits a text area's form on Ctrl+Enter or Cmd+Enter.
+ * @param {KeyboardEvent & {target: HTMLTextAreaElement}} event
+ */
+export function submitOnControlEnter(event) {
+  if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) event.target.form?.requestSubmit();
+}

@@ -1,0 +1,53 @@
+// Short messages in the corner of the window.
+
+import { h, redraw } from "./dom.js";
+import { icon } from "./icons.js";
+import { button, iconButton } from "./widgets.js";
+
+/** @typedef {{label: string, run: () => unknown}} ToastAction */
+/** @typedef {{id: number, text: string, failed: boolean, action?: ToastAction}} Toast */
+
+const TOASTS_MAX = 4;
+const TOAST_MS = 8000;
+
+/** @type {Toast[]} */
+let toasts = [];
+let lastId = 0;
+
+/** @param {number} id */
+function dismiss(id) {
+  toasts = toasts.filter((each) => each.id !== id);
+  redraw();
+}
+
+/**
+ * A message about a failure stays until it is dismissed.
+ * @param {string} text
+ * @param {{failed?: boolean, action?: ToastAction}} [options]
+ */
+export function toast(text, { failed = false, action } = {}) {
+  const id = ++lastId;
+  toasts = [...toasts, { id, text, failed, action }].slice(-TOASTS_MAX);
+  if (!failed) setTimeout(() => dismiss(id), TOAST_MS);
+  redraw();
+}
+
+export function clearToasts() {
+  toasts = [];
+}
+
+export function toastsView() {
+  return h("div.toasts", { role: "log", "aria-label": "Messages" },
+    toasts.map(({ id, text, failed, action }) =>
+      h("div.toast", { key: id, class: failed ? "danger" : "accent" },
+        icon(failed ? "alert" : "info"),
+        h("span.grow.prose", text),
+        action && button(action.label, {
+          class: "compact",
+          onclick: () => {
+            dismiss(id);
+            return action.run();
+          },
+        }),
+        iconButton("close", "Dismiss", { onclick: () => dismiss(id) }))));
+}

@@ -1,0 +1,185 @@
+// Small views that several pages use.
+
+import { h } from "./dom.js";
+import { ago, dateTime } from "./format.js";
+import { icon } from "./icons.js";
+
+/** @import { Resource } from "../api/resource.js" */
+/** @import { Person } from "../api/types.js" */
+/** @import { Child, Props } from "./dom.js" */
+/** @import { IconName } from "./icons.js" */
+/** @typedef {"neutral" | "accent" | "info" | "success" | "warning" | "danger"} Tone */
+
+const AVATAR_TONES = ["accent", "info", "success", "warning", "danger"];
+const WEB_ADDRESS = /(\bhttps?:\/\/[^\s<>"|`\p{Cf}]*[^\s<>"|`\p{Cf}.,;:!?'”’)\]*_])/iu;
+
+/**
+ * Shows a user's text. Only http and https addresses become links, and each shows its own target.
+ * @param {string} text
+ */
+export function prose(text) {
+  const parts = text.split(WEB_ADDRESS).map((part, index) =>
+    index % 2 === 1 && URL.canParse(part)
+      ? h("a", { href: part, target: "_blank", rel: "noopener noreferrer" }, part)
+      : part);
+  return h("span.prose", parts);
+}
+
+/**
+ * @param {Tone} tone
+ * @param {...Child} content
+ */
+export const badge = (tone, ...content) => h("span.badge", { class: tone }, content);
+
+/**
+ * @param {Tone} tone
+ * @param {IconName} name
+ * @param {string} title
+ * @param {...Child} content
+ */
+export function banner(tone, name, title, ...content) {
+  return h("div.banner", { class: tone }, icon(name),
+    h("div.grow", title && [h("strong", title), " "], content));
+}
+
+/** @param {string} message May be empty. */
+export const formError = (message) =>
+  message && h("div", { role: "alert" }, banner("danger", "alert", "", message));
+
+/**
+ * @param {Child} label
+ * @param {Props} props
+ */
+export const button = (label, props) => h("button.button", { type: "button", ...props }, label);
+
+/**
+ * @param {IconName} name
+ * @param {string} label
+ * @param {Props} props
+ */
+export const iconButton = (name, label, props) =>
+  button(icon(name), { class: "quiet compact square", "aria-label": label, title: label, ...props });
+
+/**
+ * @param {string} label
+ * @param {Child} control
+ */
+export const field = (label, control) => h("label.field", h("span", label), control);
+
+/**
+ * @param {string[][]} options Pairs of a value and its label.
+ * @param {string} value
+ * @param {(value: string) => unknown} choose
+ * @param {Props} [props]
+ */
+export function select(options, value, choose, props) {
+  /** @param {{target: HTMLSelectElement}} event */
+  const oninput = (event) => choose(event.target.value);
+  return h("select.input", { value, oninput, ...props },
+    options.map(([each, label]) => h("option", { key: each, value: each }, label)));
+}
+
+/**
+ * @param {string} name
+ * @param {string[][]} options Pairs of a value and its label.
+ * @param {string} value
+ * @param {(value: string) => unknown} choose
+ */
+export function segments(name, options, value, choose) {
+  return h("div.segments", { role: "group", "aria-label": name }, options.map(([each, label]) =>
+    h("button", { type: "button", "aria-pressed": each === value, onclick: () => choose(each) },
+      label)));
+}
+
+/**
+ * @param {string} label
+ * @param {string} value
+ * @param {(text: string) => unknown} search
+ */
+export function searchBox(label, value, search) {
+  /** @param {{target: HTMLInputElement}} event */
+  const oninput = (event) => search(event.target.value);
+  return h("div.search", icon("search"), h("input.input", {
+    type: "search", placeholder: label, "aria-label": label, "aria-keyshortcuts": "/", value, oninput,
+  }));
+}
+
+/** @param {Person} who */
+export function avatar(who) {
+  const hash = [...who.id].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 9973, 0);
+  const initial = who.name.match(/[\p{L}\p{N}]/u)?.[0].toUpperCase() ?? "?";
+  const tone = AVATAR_TONES[hash % AVATAR_TONES.length];
+  return h("span.avatar", { class: tone, "aria-hidden": true, "data-initial": initial });
+}
+
+/** @param {Person} who */
+export const person = (who) => h("span.person", avatar(who), h("bdi", who.name));
+
+/** @param {string} time */
+export const timeAgo = (time) => h("time", { datetime: time, title: dateTime(time) }, ago(time));
+
+/**
+ * @param {string} title
+ * @param {Child} actions
+ * @param {...Child} content
+ */
+export function card(title, actions, ...content) {
+  return h("section.card", { "aria-label": title, tabindex: -1 },
+    h("div.card-head", h("h2", title), actions), content);
+}
+
+/**
+ * @param {string} title
+ * @param {string} subtitle
+ * @param {...Child} actions
+ */
+export function pageHead(title, subtitle, ...actions) {
+  return h("div.page-head", h("div.grow", h("h1", title), h("p.muted", subtitle)), actions);
+}
+
+/** @param {[string, Child][]} figures Pairs of a label and its value. */
+export function stats(figures) {
+  return h("dl.stats",
+    figures.map(([label, value]) => h("div.card.stat", h("dt", label), h("dd", value))));
+}
+
+/**
+ * At phone width each row becomes a block, in which each cell shows its heading.
+ * @param {string} name
+ * @param {string[]} headings
+ * @param {{key: string, cells: Child[]}[]} rows
+ */
+export function table(name, headings, rows) {
+  return h("div.table-wrap", h("table.table.stacking", { "aria-label": name },
+    h("thead", h("tr", headings.map((heading) => h("th", { scope: "col" }, heading)))),
+    h("tbody", rows.map(({ key, cells }) => h("tr", { key },
+      cells.map((cell, index) => h("td", { "data-label": headings[index] }, h("div", cell))))))));
+}
+
+/**
+ * @param {IconName} name
+ * @param {string} title
+ * @param {Child} text
+ * @param {Child} [action]
+ * @param {Tone} [tone]
+ */
+export function empty(name, title, text, action, tone = "neutral") {
+  return h("div.empty", { class: tone }, icon(name), h("strong", title), h("p", text), action);
+}
+
+/**
+ * Shows a resource's data, or its loading or error state.
+ * @template T
+ * @param {Resource<T>} resource
+ * @param {(data: T) => Child} view
+ */
+export function loaded(resource, view) {
+  if (resource.data) return view(resource.data);
+  if (!resource.error) {
+    return h("div.card-body.stack", { role: "status", "aria-label": "Loading" },
+      [1, 2, 3, 4].map(() => h("div.skeleton")));
+  }
+  const retry = button("Try again", { onclick: () => resource.load() });
+  return h("div", { role: "alert" },
+    empty("alert", "This could not be loaded", resource.error.message, retry, "danger"));
+}
