@@ -70,6 +70,8 @@ bool is_pure(std::string_view path) {
 
 bool may_include(std::string_view path, std::string_view header) {
   if (path.starts_with("tests/")) return true;
+  // The demo command assembles the prompt and the page, which share the rest of its folder.
+  if (path == "node/cli/demo/demo.cc" && header.starts_with("node/cli/demo/browser/")) return true;
   if (path.starts_with("slack/") && header.starts_with("gossip/")) return false;
   const bool between_features = !feature_of(path).empty() && !feature_of(header).empty();
   if (between_features && feature_of(path) != feature_of(header)) return false;

@@ -105,6 +105,8 @@ std::string emphasised(char marker, std::string_view inside, const TextStyle& st
 
 }  // namespace
 
+std::span<const std::pair<std::string_view, std::string_view>> known_emoji() { return kEmoji; }
+
 std::string paint(const TextStyle& style, std::string_view code, std::string_view text) {
   if (!style.colours || text.empty()) return std::string(text);
   return "\x1b[" + std::string(code) + "m" + std::string(text) + "\x1b[0m";

@@ -6,8 +6,10 @@
 #pragma once
 
 #include <map>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace node::cli {
 
@@ -25,5 +27,8 @@ struct TextStyle {
 
 // plain_text objects: emoji and entities only.
 [[nodiscard]] std::string plain_to_text(std::string_view plain);
+
+// The emoji that these functions replace: pairs of a name without colons and its glyph.
+[[nodiscard]] std::span<const std::pair<std::string_view, std::string_view>> known_emoji();
 
 }  // namespace node::cli

@@ -8,6 +8,11 @@
 
 namespace node::cli {
 
+std::string demo_channel_id(DemoSlack::Workspace& workspace, const std::string& name) {
+  const slack::fake::SlackChannel* known = workspace.directory().named(name);
+  return known != nullptr ? known->id : channel_id_of(name);
+}
+
 crdt::Result<std::string> DemoChat::command(const ChatActor& actor, const std::string& typed) {
   if (auto up = slack_.require_up(); !up) return up.error();
   std::string request;
@@ -33,7 +38,7 @@ crdt::Result<std::size_t> DemoChat::say(const ChatActor& actor, const std::strin
 crdt::Result<void> DemoChat::interact(int peer, const Press& press) {
   if (auto up = slack_.require_up(); !up) return up;
   crdt::Result<std::string> request;
-  slack_.with([&](Workspace& workspace) { request = press(workspace.client()); });
+  slack_.with([&](Workspace& workspace) { request = press(workspace); });
   if (!request) return request.error();
   if (const auto sent = send(peer, std::move(*request)); !sent) return sent.error();
   return {};

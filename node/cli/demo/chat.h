@@ -19,6 +19,9 @@ struct ChatActor {
   int peer = 0;         // Receives the request.
 };
 
+// A channel that the app created has an id from Slack. All other ids follow from the name.
+[[nodiscard]] std::string demo_channel_id(DemoSlack::Workspace& workspace, const std::string& name);
+
 class DemoChat {
  public:
   using Workspace = DemoSlack::Workspace;
@@ -34,7 +37,7 @@ class DemoChat {
   // Posts a message as typed. Returns the number of events that it caused.
   [[nodiscard]] crdt::Result<std::size_t> say(const ChatActor& actor, const std::string& typed);
   // Sends the interaction that `press` returns.
-  using Press = std::function<crdt::Result<std::string>(slack::fake::Client&)>;
+  using Press = std::function<crdt::Result<std::string>(Workspace&)>;
   [[nodiscard]] crdt::Result<void> interact(int peer, const Press& press);
   [[nodiscard]] crdt::Result<void> submit(const ChatActor& actor,
                                           const slack::fake::ModalInput& input);

@@ -10,6 +10,7 @@
 #include <iostream>
 #include <memory>
 
+#include "node/cli/demo/browser/page.h"
 #include "node/cli/demo/line.h"
 #include "node/cli/demo/line_input.h"
 #include "node/cli/demo/people.h"
@@ -26,6 +27,7 @@ constexpr int kInterrupted = 130;  // As a shell reports an end by SIGINT.
 struct DemoOptions {
   std::string dir;
   bool keep = false;
+  bool serve = false;
 };
 
 // The demo's folder; a fresh one goes with the demo unless it is to be kept.
@@ -124,6 +126,24 @@ int run_script(LineInput& input, DemoSession& session, DemoCluster& cluster) {
   return input.interrupted() ? kInterrupted : kDone;
 }
 
+// Runs the prompt or a script, and serves the page during all of its waits.
+int play(const DemoOptions& options, LineInput& input, const DemoWorld& world) {
+  DemoPage page(world);
+  const auto url = page.listen();
+  if (!url) return failed(url.error(), kUnusable);
+  std::cout << "Open the demo in a browser: " << *url << std::endl;
+  input.while_waiting([&page] { page.serve(); });
+  DemoSession session(world.cluster, world.slack, world.personas, world.controls, std::cout,
+                      ::isatty(STDOUT_FILENO) == 1,
+                      [&input](std::chrono::milliseconds time) { return input.pause(time); });
+  const int code = ::isatty(STDIN_FILENO) == 1 ? converse(input, session, world.cluster)
+                                               : run_script(input, session, world.cluster);
+  bool serving = options.serve && code == kDone && !session.quit();
+  while (serving) serving = input.pause(std::chrono::minutes(1));
+  input.while_waiting(nullptr);
+  return code;
+}
+
 int demo(const DemoOptions& options) {
   LineInput input;  // Before any thread: see there.
   auto folder = DemoFolder::choose(options);
@@ -157,12 +177,8 @@ int demo(const DemoOptions& options) {
     std::cerr << "The sample personas are not set up: " << ready.error().message << "\n";
   }
   introduce(*folder, **cluster);
-  const bool watched = ::isatty(STDIN_FILENO) == 1;
   DemoControls controls(**cluster, **slack, personas);
-  DemoSession session(**cluster, **slack, personas, controls, std::cout,
-                      ::isatty(STDOUT_FILENO) == 1, pause);
-  const int code =
-      watched ? converse(input, session, **cluster) : run_script(input, session, **cluster);
+  const int code = play(options, input, {**cluster, **slack, personas, controls});
   (*cluster)->stop_all();
   std::cout << "All peers have stopped." << std::endl;
   return code;
@@ -177,8 +193,12 @@ void add_demo(CLI::App& app, Action& action) {
   command->add_option("--dir", options->dir,
                       "keep everything in this folder; used again, it goes on where it ended");
   command->add_flag("--keep", options->keep, "do not remove the fresh folder at the end");
-  command->footer("Examples:\n  muster demo\n  muster demo < tests/cluster/first_demo.txt\n\n" +
-                  std::string(demo_help()));
+  command->add_flag("--serve", options->serve,
+                    "after the end of the input, serve the browser page until interrupted");
+  command->footer(
+      "Examples:\n  muster demo\n  muster demo --serve < /dev/null\n  muster demo < "
+      "tests/cluster/first_demo.txt\n\n" +
+      std::string(demo_help()));
   command->callback([options, &action] { action = [options] { return demo(*options); }; });
 }
 

@@ -19,6 +19,7 @@ namespace node::cli {
 namespace {
 
 constexpr int kEarlierLinesMax = 500;
+constexpr int kWorkEveryMs = 15;
 
 }  // namespace
 
@@ -90,6 +91,10 @@ LineInput::~LineInput() { ::close(signals_); }
 
 // True when there is input (if asked for); notes a signal on the way.
 bool LineInput::wait(bool for_input, int timeout_ms) {
+  if (work_) {
+    work_();
+    if (timeout_ms < 0 || timeout_ms > kWorkEveryMs) timeout_ms = kWorkEveryMs;
+  }
   pollfd entries[2] = {{signals_, POLLIN, 0}, {STDIN_FILENO, POLLIN, 0}};
   if (::poll(entries, for_input ? 2 : 1, timeout_ms) <= 0) return false;
   if (entries[0].revents != 0) interrupted_ = true;

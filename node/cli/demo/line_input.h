@@ -10,9 +10,11 @@
 #include <histedit.h>
 
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 
 namespace node::cli {
 
@@ -29,6 +31,9 @@ class LineInput {
   // Waits for a line, without its end; `prompt` is for a terminal. None at the end of the input or
   // once interrupted.
   [[nodiscard]] std::optional<std::string> next(const std::string& prompt = "");
+
+  // From now on, calls `work` every few milliseconds during each wait. It must not call this object.
+  void while_waiting(std::function<void()> work) { work_ = std::move(work); }
 
   // Sleeps. False, at once, when interrupted.
   [[nodiscard]] bool pause(std::chrono::milliseconds time);
@@ -48,6 +53,7 @@ class LineInput {
 
   Editor editor_{nullptr, &el_end};  // On a terminal.
   Earlier earlier_{nullptr, &history_end};
+  std::function<void()> work_;
   std::string prompt_;
   std::string buffer_;
   int signals_ = -1;

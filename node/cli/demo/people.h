@@ -8,7 +8,8 @@
 
 namespace node::cli {
 
-inline constexpr const char* kDemoTeam = "T0MUSTER";  // The default of `muster slack`.
+inline constexpr const char* kDemoTeam = "T0MUSTER";     // The default of `muster slack`.
+inline constexpr const char* kDemoChannel = "incident";  // Where users start.
 inline constexpr const char* kDemoAnnouncements = "announcements";  // A channel that always exists.
 inline constexpr std::array<std::string_view, 4> kDemoUsers = {"ann", "bob", "dana", "lee"};
 

@@ -3,20 +3,15 @@
 #include <utility>
 
 #include "node/cli/demo/people.h"
+#include "node/cli/demo/photos.h"
 #include "node/cli/harness/event_sender.h"
 #include "node/cli/harness/persona_admin.h"
-#include "node/cli/harness/sample_photo.h"
 #include "node/os/clock.h"
 
 namespace node::cli {
 
 DemoPersonas::DemoPersonas(DemoCluster& cluster, DemoSlack& slack, DemoCluster::Pause pause)
-    : cluster_(cluster),
-      slack_(slack),
-      pause_(std::move(pause)),
-      photos_{{"ann.jpg", sample_photo({60, 90, 200})},
-              {"beach.jpg", sample_photo({240, 210, 120})},
-              {"siren.jpg", sample_photo({220, 40, 40})}} {
+    : cluster_(cluster), slack_(slack), pause_(std::move(pause)), photos_(paint_demo_photos()) {
   slack_.with([&](DemoSlack::Workspace& workspace) {
     for (const std::string_view name : kDemoUsers) {
       const bool ann = name == "ann";
@@ -80,6 +75,8 @@ crdt::Result<void> DemoPersonas::wait_for_queue(int peer, const std::string& use
   const auto deadline = read_clock().steady + DemoCluster::kSettleWithin;
   while ((admin.queued() || slack_.sending_events()) && read_clock().steady < deadline) {
     if (!pause_(std::chrono::milliseconds(5))) return crdt::Error("interrupted");
+    // The browser page is served during the pause.
+    if (!cluster_.running(peer)) return crdt::Error(name_of(peer) + " is down");
   }
   return {};
 }

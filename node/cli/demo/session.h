@@ -16,6 +16,7 @@
 #include "node/cli/demo/chat.h"
 #include "node/cli/demo/controls.h"
 #include "node/cli/demo/line.h"
+#include "node/cli/demo/people.h"
 #include "node/cli/demo/personas.h"
 #include "node/cli/demo/slack.h"
 #include "node/cli/harness/demo_cluster.h"
@@ -96,7 +97,7 @@ class DemoSession {
   TextStyle plain_;
   DemoCluster::Pause pause_;
   std::string user_ = "ann";
-  std::string channel_ = "incident";
+  std::string channel_ = kDemoChannel;
   std::set<std::string> printed_replies_;  // By ts. `channel` leaves these out.
   std::string last_reply_ts_;
   std::string last_answer_;  // As text without colours: what `expect` looks at.

@@ -44,12 +44,6 @@ std::string draw_channel_messages(const std::vector<ChannelMessage>& messages,
   return out.empty() ? std::string(if_none) : out;
 }
 
-// A channel that the app created has an id from Slack. All other ids follow from the name.
-std::string demo_channel_id(DemoSlack::Workspace& workspace, const std::string& name) {
-  const slack::fake::SlackChannel* known = workspace.directory().named(name);
-  return known != nullptr ? known->id : channel_id_of(name);
-}
-
 }  // namespace
 
 ChatActor DemoSession::enter_channel(const AddressedLine& line) {
@@ -127,13 +121,13 @@ crdt::Result<void> DemoSession::perform_one(const PressLine& line) {
   std::ranges::sort(before, std::greater(), [&](const ChannelMessage& one) {
     return std::pair(one.ts == last_reply_ts_, one.ts);
   });
-  const auto sent = chat_.interact(line.peer, [&](slack::fake::Client& client) {
+  const auto sent = chat_.interact(line.peer, [&](DemoSlack::Workspace& workspace) {
     crdt::Result<std::string> body = crdt::Error("no message shows the button " + line.label);
     for (const ChannelMessage& message : before) {
       if (message.ts != last_reply_ts_ && printed_replies_.contains(message.ts)) continue;
       for (const std::string& where : {actor.channel, Directory::direct_channel(actor.user)}) {
-        body =
-            client.press_in_channel(read_clock().wall, actor.user, line.label, where, message.ts);
+        body = workspace.client().press_in_channel(read_clock().wall, actor.user, line.label, where,
+                                                   message.ts);
         if (body) return body;
       }
     }
