@@ -79,6 +79,10 @@ std::string reference(std::string_view inside, const TextStyle& style) {
   if (id.starts_with("#")) return "#" + (label.empty() ? std::string(id.substr(1)) : label);
   if (id.starts_with("!subteam^")) return label.empty() ? "@" + std::string(id.substr(9)) : label;
   if (id.starts_with("!")) return label.empty() ? "@" + std::string(id.substr(1)) : label;
+  // A sign-in link is useless without its address.
+  if (!label.empty() && id.find("/ui/#/link/") != std::string_view::npos) {
+    return plain_to_text(label) + ": " + paint(style, "4", plain_to_text(id));
+  }
   return paint(style, "4", plain_to_text(label.empty() ? id : std::string_view(label)));
 }
 
