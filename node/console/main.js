@@ -30,10 +30,9 @@ function showPage() {
 // The code of a personal link leaves the address bar and the history before it is used.
 async function followAddress() {
   const [first, ...code] = currentRoute().parts;
-  if (first !== "link") return showPage();
-  replaceAddress("/incidents");
-  await signInWithLink(code.join("/"));
-  if (session.current) showPage();
+  if (first === "link") replaceAddress("/incidents");
+  showPage();
+  if (first === "link") await signInWithLink(code.join("/"));
 }
 
 function followSession() {

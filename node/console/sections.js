@@ -21,9 +21,10 @@ const SECTIONS = [
     path: "incidents",
     title: "Incidents",
     icon: "alert",
-    open: (signal, { parts, query }) => parts.length > 1
-      ? new IncidentPage(signal, parts.slice(1).join("/"), query.get("at"))
-      : new IncidentListPage(signal, query),
+    open: (signal, { parts, query }) =>
+      parts.length > 1
+        ? new IncidentPage(signal, parts.slice(1).join("/"), query.get("at"))
+        : new IncidentListPage(signal, query),
   },
   { path: "insights", title: "Insights", icon: "chart", open: insightsPage },
   { path: "cluster", title: "Cluster", icon: "cluster", open: clusterPage },

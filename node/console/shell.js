@@ -26,11 +26,26 @@ const SHORTCUTS = [
 ];
 
 function showShortcuts() {
-  openDialog("Keyboard shortcuts", (close) => h("div.stack",
-    h("h2", "Keyboard shortcuts"),
-    h("dl.stack.tight", SHORTCUTS.map(([keys, effect]) => h("div.row",
-      h("dt.grow", effect), h("dd.row", keys.split(" ").map((key) => h("kbd", key)))))),
-    h("div.row.end", button("Close", { onclick: close }))));
+  openDialog("Keyboard shortcuts", (close) =>
+    h(
+      "div.stack",
+      h("h2", "Keyboard shortcuts"),
+      h(
+        "dl.stack.tight",
+        SHORTCUTS.map(([keys, effect]) =>
+          h(
+            "div.row",
+            h("dt.grow", effect),
+            h(
+              "dd.row",
+              keys.split(" ").map((key) => h("kbd", key)),
+            ),
+          ),
+        ),
+      ),
+      h("div.row.end", button("Close", { onclick: close })),
+    ),
+  );
 }
 
 async function signOut() {
@@ -45,34 +60,57 @@ async function signOut() {
 function navigation(user) {
   const sections = sectionsOf(user);
   const current = sectionAt(currentRoute());
-  return h("nav", { "aria-label": "Sections", class: sections.length === 1 && "single" },
-    sections.map((section, index) => h("a", {
-      href: `#/${section.path}`,
-      "aria-current": section === current ? "page" : null,
-      "aria-keyshortcuts": `${index + 1}`,
-    }, icon(section.icon), section.title)));
+  return h(
+    "nav",
+    { "aria-label": "Sections", class: sections.length === 1 && "single" },
+    sections.map((section, index) =>
+      h(
+        "a",
+        {
+          href: `#/${section.path}`,
+          "aria-current": section === current ? "page" : null,
+          "aria-keyshortcuts": `${index + 1}`,
+        },
+        icon(section.icon),
+        section.title,
+      ),
+    ),
+  );
 }
 
 /** @param {Session["peer"]} peer */
 function peerState({ name, peers, reachable }) {
   const tone = reachable < peers ? "warning" : "success";
-  return h("div.peer-state", h("span.dot", { class: session.outage ? "danger" : tone }),
+  return h(
+    "div.peer-state",
+    h("span.dot", { class: session.outage ? "danger" : tone }),
     h("span.name", name),
-    h("span.muted", session.outage ? "offline" : `${reachable} of ${plural(peers, "peer")}`));
+    h("span.muted", session.outage ? "offline" : `${reachable} of ${plural(peers, "peer")}`),
+  );
 }
 
 /** @param {Session["peer"]} peer */
 function connectionNotice({ name, peers, reachable, read_only }) {
   if (session.outage) {
-    return banner("danger", "alert", `Cannot reach ${name}.`,
-      "This page may be out of date. It reconnects by itself and keeps what you type.");
+    return banner(
+      "danger",
+      "alert",
+      `Cannot reach ${name}.`,
+      "This page may be out of date. It reconnects by itself and keeps what you type.",
+    );
   }
   if (read_only) {
     return banner("warning", "lock", `${name} is read-only.`, "Use another peer to make changes.");
   }
-  return reachable < peers && banner("warning", "conflict",
-    `${name} is cut off from ${peers - reachable} of ${plural(peers - 1, "other peer")}.`,
-    "You can keep working. Changes on both sides merge when the peers reconnect.");
+  return (
+    reachable < peers &&
+    banner(
+      "warning",
+      "conflict",
+      `${name} is cut off from ${peers - reachable} of ${plural(peers - 1, "other peer")}.`,
+      "You can keep working. Changes on both sides merge when the peers reconnect.",
+    )
+  );
 }
 
 /**
@@ -81,20 +119,31 @@ function connectionNotice({ name, peers, reachable, read_only }) {
  */
 export function shellView({ user, peer }, page) {
   const skip = () => document.querySelector("main")?.focus();
-  return h("div.shell",
-    h("header.sidebar",
+  return h(
+    "div.shell",
+    h(
+      "header.sidebar",
       button("Skip to content", { class: "skip", onclick: skip }),
       h("a.brand", { href: "#/incidents" }, h("img", { src: "logo.svg", alt: "" }), "Muster"),
       navigation(user),
       peerState(peer),
-      h("div.account",
+      h(
+        "div.account",
         avatar(user),
         h("div.grow", h("bdi.name", user.name), h("div.muted", titleOf(user.role))),
-        iconButton("keyboard", "Keyboard shortcuts",
-          { onclick: showShortcuts, "aria-keyshortcuts": "?" }),
-        iconButton("signOut", "Sign out", { onclick: signOut }))),
-    h("main", { tabindex: -1 },
+        iconButton("keyboard", "Keyboard shortcuts", {
+          onclick: showShortcuts,
+          "aria-keyshortcuts": "?",
+        }),
+        iconButton("signOut", "Sign out", { onclick: signOut }),
+      ),
+    ),
+    h(
+      "main",
+      { tabindex: -1 },
       h("div.connection", { role: "status" }, connectionNotice(peer)),
       h("div.page.stack", { key: currentRoute().parts[0] }, page.view()),
-      toastsView()));
+      toastsView(),
+    ),
+  );
 }

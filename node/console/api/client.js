@@ -1,5 +1,6 @@
 // Requests to /api/v1.
 
+import { sentence } from "../ui/format.js";
 import { sleep } from "./timing.js";
 
 const TIMEOUT_MS = 15_000;
@@ -15,7 +16,7 @@ export class ApiError extends Error {
    * @param {string} message
    */
   constructor(status, message) {
-    super(message.charAt(0).toUpperCase() + message.slice(1) + (/[.?!]$/.test(message) ? "" : "."));
+    super(sentence(message));
     this.status = status;
     /** Whether the same request may succeed later. */
     this.transient = status === 0 || status === 429 || status >= 500;
@@ -95,8 +96,8 @@ function randomKey() {
 }
 
 /**
- * Sends a change with an Idempotency-Key and retries transient failures. If it still fails, the next
- * call with the same arguments uses the same key, so that the change is applied at most once.
+ * Sends a change with an Idempotency-Key and retries transient failures. If it still fails, the
+ * next call with the same arguments uses the same key, so that the change is applied at most once.
  * @param {string} method
  * @param {string} path
  * @param {object} [body]

@@ -1,4 +1,4 @@
-// The parts of the API's responses that the console reads. docs/openapi.yaml describes them in full.
+// The parts of the API's responses that the console reads. docs/openapi.yaml has the rest.
 
 export type Person = { id: string; name: string };
 export type Severity = { name: string; label: string };

@@ -12,8 +12,8 @@ import { button, field, person, select } from "../ui/widgets.js";
 /** @import { Resource } from "../api/resource.js" */
 /** @import { Person, Result, Settings } from "../api/types.js" */
 
-/** @returns {{severity: string, lead: Person | null, private: boolean, workspace: string}} */
-const noChoices = () => ({ severity: "", lead: null, private: false, workspace: "" });
+/** @returns {{severity: string, lead: Person | null, private: boolean}} */
+const noChoices = () => ({ severity: "", lead: null, private: false });
 
 // Kept with the title, so that a reopened form repeats the same request.
 let choices = noChoices();
@@ -26,7 +26,6 @@ async function declare(title) {
     severity: choices.severity || undefined,
     lead: choices.lead?.id,
     private: choices.private,
-    workspace: choices.workspace.trim() || undefined,
   });
   result.remarks.forEach((remark) => toast(remark));
   location.hash = incidentPath(result.incident.id);
@@ -38,12 +37,13 @@ function leadButton() {
     class: "chooser",
     "aria-label": `Lead: ${lead?.name ?? "Nobody yet"}`,
     "aria-haspopup": "dialog",
-    onclick: (/** @type {Event} */ event) => pickPerson(event, {
-      label: "Lead",
-      chosen: lead ? [lead] : [],
-      none: "Nobody yet",
-      choose: (who) => (choices.lead = who),
-    }),
+    onclick: (/** @type {Event} */ event) =>
+      pickPerson(event, {
+        label: "Lead",
+        chosen: lead ? [lead] : [],
+        none: "Nobody yet",
+        choose: (who) => (choices.lead = who),
+      }),
   });
 }
 
@@ -51,24 +51,37 @@ function leadButton() {
 export function openDeclareForm(settings) {
   const draft = draftOf("declare");
   if (!draft.text) choices = noChoices();
-  const severities = () => (settings.data?.severities ?? []).map(({ name, label }) => [name, label]);
+  const severities = () =>
+    (settings.data?.severities ?? []).map(({ name, label }) => [name, label]);
   /** @param {{target: HTMLInputElement}} event */
   const setPrivate = (event) => (choices.private = event.target.checked);
-  /** @param {{target: HTMLInputElement}} event */
-  const setWorkspace = (event) => (choices.workspace = event.target.value);
-  let asksWorkspace = false;
   const fields = () => [
-    field("Title", h("input.input",
-      { ...draft.input, required: true, autofocus: true, placeholder: "What is going wrong?" })),
-    h("div.field-pair",
-      field("Severity", select([["", "Not set"], ...severities()], choices.severity,
-        (name) => (choices.severity = name))),
-      h("div.field", h("span", "Lead"), leadButton())),
-    // Only a cluster that serves several workspaces asks for one.
-    (asksWorkspace ||= /workspace/i.test(draft.error)) && field("Workspace id",
-      h("input.input", { value: choices.workspace, oninput: setWorkspace })),
-    h("label.check", h("input", { type: "checkbox", checked: choices.private, onclick: setPrivate }),
-      "Private: only participants and operators can see it"),
+    field(
+      "Title",
+      h("input.input", {
+        ...draft.input,
+        required: true,
+        autofocus: true,
+        placeholder: "What is going wrong?",
+      }),
+    ),
+    h(
+      "div.field-pair",
+      field(
+        "Severity",
+        select(
+          [["", "Not set"], ...severities()],
+          choices.severity,
+          (name) => (choices.severity = name),
+        ),
+      ),
+      h("div.field", h("span", "Lead"), leadButton()),
+    ),
+    h(
+      "label.check",
+      h("input", { type: "checkbox", checked: choices.private, onclick: setPrivate }),
+      "Private: only participants and operators can see it",
+    ),
     h("p.muted.small", "Muster creates the Slack channel as soon as Slack is reachable."),
   ];
   openForm({ title: "Declare an incident", action: "Declare", draft, fields, send: declare });

@@ -9,21 +9,44 @@ import { plural, titleOf } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
 import { Pager } from "../ui/pager.js";
 import {
-  badge, banner, button, empty, loaded, pageHead, person, searchBox, segments, select, timeAgo,
+  badge,
+  banner,
+  button,
+  empty,
+  loaded,
+  pageHead,
+  person,
+  searchBox,
+  segments,
+  select,
+  timeAgo,
 } from "../ui/widgets.js";
 import { openDeclareForm } from "./declare.js";
 import { channelLabel, loadSettings, phaseLabel, severityBadge } from "./incident/labels.js";
 
 /** @import { Resource } from "../api/resource.js" */
 /** @import { IncidentList, Summary } from "../api/types.js" */
+/** @import { Child } from "../ui/dom.js" */
 
 const PAGE_SIZE = 25;
 const SEARCH_DELAY_MS = 150;
 const FILTERS = ["q", "state", "severity", "phase", "mine", "days"];
-const STATES = [["", "All"], ["open", "Open"], ["resolved", "Resolved"]];
-const PEOPLE = [["", "Anyone"], ["lead", "Led by me"], ["participant", "Involving me"]];
-const PERIODS = [["", "Any time"], ["1", "Last 24 hours"], ["7", "Last 7 days"],
-  ["30", "Last 30 days"]];
+const STATES = [
+  ["", "All"],
+  ["open", "Open"],
+  ["resolved", "Resolved"],
+];
+const PEOPLE = [
+  ["", "Anyone"],
+  ["lead", "Led by me"],
+  ["participant", "Involving me"],
+];
+const PERIODS = [
+  ["", "Any time"],
+  ["1", "Last 24 hours"],
+  ["7", "Last 7 days"],
+  ["30", "Last 30 days"],
+];
 
 export class IncidentListPage {
   title = "Incidents";
@@ -49,17 +72,29 @@ export class IncidentListPage {
   view() {
     const failure = this.#list.data && !session.outage && this.#list.error;
     return [
-      pageHead(this.title, "Open incidents first, then the most recent.",
-        session.canWrite && button([icon("plus"), "Declare incident"], {
-          class: "primary",
-          "aria-keyshortcuts": "n",
-          onclick: () => openDeclareForm(this.#settings),
-        })),
+      pageHead(
+        this.title,
+        "Open incidents first, then the most recent.",
+        session.canWrite &&
+          button([icon("plus"), "Declare incident"], {
+            class: "primary",
+            "aria-keyshortcuts": "n",
+            onclick: () => openDeclareForm(this.#settings),
+          }),
+      ),
       this.#toolbar(),
       failure && banner("warning", "alert", "This list may be out of date.", failure.message),
-      this.#list.data?.partial && banner("info", "clock", "This peer is still indexing incidents.",
-        "Some may be missing from the list."),
-      h("div.card", loaded(this.#list, ({ incidents }) => this.#rows(incidents))),
+      this.#list.data?.partial &&
+        banner(
+          "info",
+          "clock",
+          "This peer is still indexing incidents.",
+          "Some may be missing from the list.",
+        ),
+      h(
+        "div.card",
+        loaded(this.#list, ({ incidents }) => this.#rows(incidents)),
+      ),
       this.#pager.view(this.#list),
     ];
   }
@@ -91,53 +126,87 @@ export class IncidentListPage {
 
   #toolbar() {
     const { severities = [], phases = [] } = this.#settings.data ?? {};
-    /** @type {(name: string, label: string, options: string[][]) => import("../ui/dom.js").Child} */
-    const menu = (name, label, options) => select(options, this.#filters[name],
-      (value) => this.#filter({ [name]: value }), { "aria-label": label });
-    return h("div.toolbar", { role: "search" },
+    /** @type {(name: string, label: string, options: string[][]) => Child} */
+    const menu = (name, label, options) =>
+      select(options, this.#filters[name], (value) => this.#filter({ [name]: value }), {
+        "aria-label": label,
+      });
+    return h(
+      "div.toolbar",
+      { role: "search" },
       searchBox("Search incidents", this.#filters.q, (q) => this.#filter({ q }, SEARCH_DELAY_MS)),
       segments("State", STATES, this.#filters.state, (state) => this.#filter({ state })),
-      menu("severity", "Severity",
-        [["", "Any severity"], ...severities.map(({ name, label }) => [name, label])]),
+      menu("severity", "Severity", [
+        ["", "Any severity"],
+        ...severities.map(({ name, label }) => [name, label]),
+      ]),
       menu("phase", "Phase", [["", "Any phase"], ...phases.map((name) => [name, titleOf(name)])]),
       menu("mine", "People", PEOPLE),
-      menu("days", "Started", PERIODS));
+      menu("days", "Started", PERIODS),
+    );
   }
 
   /** @param {Summary[]} incidents */
   #rows(incidents) {
     if (incidents.length > 0) {
       return [
-        h("div.incident-row.headings", { "aria-hidden": true },
-          ["Incident", "Severity", "Phase", "Lead", "Tasks", "Started"].map((n) => h("span", n))),
-        h("ul", { "aria-label": "Incidents" }, incidents.map((incident) => this.#row(incident))),
+        h(
+          "div.incident-row.headings",
+          { "aria-hidden": true },
+          ["Incident", "Severity", "Phase", "Lead", "Tasks", "Started"].map((n) => h("span", n)),
+        ),
+        h(
+          "ul",
+          { "aria-label": "Incidents" },
+          incidents.map((incident) => this.#row(incident)),
+        ),
       ];
     }
     if (!Object.values(this.#filters).some(Boolean)) {
-      return empty("ok", "No incidents",
-        "Incidents appear here when someone declares one or an alert fires.", null, "success");
+      return empty(
+        "ok",
+        "No incidents",
+        "Incidents appear here when someone declares one or an alert fires.",
+        null,
+        "success",
+      );
     }
     const clear = () => this.#filter(Object.fromEntries(FILTERS.map((name) => [name, ""])));
-    return empty("search", "No incidents match", "Try other words or fewer filters.",
-      button("Clear filters", { onclick: clear }));
+    return empty(
+      "search",
+      "No incidents match",
+      "Try other words or fewer filters.",
+      button("Clear filters", { onclick: clear }),
+    );
   }
 
   /** @param {Summary} incident */
   #row(incident) {
     const { id, title, lead, open_tasks, total_tasks, conflict_count } = incident;
     const done = total_tasks - open_tasks;
-    return h("li.incident-row", { key: id, class: incident.state },
-      h("div.subject",
+    return h(
+      "li.incident-row",
+      { key: id, class: incident.state },
+      h(
+        "div.subject",
         h("a.prose", { href: `#${incidentPath(id)}`, "data-row": true }, title),
-        h("div.row.muted.small", channelLabel(incident),
-          conflict_count > 0 && badge("warning", plural(conflict_count, "conflict")))),
+        h(
+          "div.row.muted.small",
+          channelLabel(incident),
+          conflict_count > 0 && badge("warning", plural(conflict_count, "conflict")),
+        ),
+      ),
       h("div", severityBadge(incident.severity, this.#settings.data)),
       h("div", phaseLabel(incident.phase)),
       h("div", lead ? person(lead) : h("span.muted", "No lead")),
-      h("div.muted.task-count", total_tasks > 0 && [
-        h("progress", { max: total_tasks, value: done, "aria-label": "Finished tasks" }),
-        `${done}/${total_tasks}`,
-      ]),
-      h("div.muted", timeAgo(incident.started_at)));
+      h(
+        "div.muted.task-count",
+        total_tasks > 0 && [
+          h("progress", { max: total_tasks, value: done, "aria-label": "Finished tasks" }),
+          `${done}/${total_tasks}`,
+        ],
+      ),
+      h("div.muted", timeAgo(incident.started_at)),
+    );
   }
 }

@@ -6,7 +6,15 @@ import { h } from "../ui/dom.js";
 import { icon } from "../ui/icons.js";
 import { Pager } from "../ui/pager.js";
 import {
-  badge, banner, empty, loaded, pageHead, person, searchBox, segments, stats,
+  badge,
+  banner,
+  empty,
+  loaded,
+  pageHead,
+  person,
+  searchBox,
+  segments,
+  stats,
 } from "../ui/widgets.js";
 
 /** @import { Resource } from "../api/resource.js" */
@@ -15,7 +23,12 @@ import {
 const POLL_MS = 5000;
 const PAIRS_UNFOLDED_MAX = 6;
 const STORED_PICTURE = "muster:";
-const FILTERS = [["", "All"], ["pending", "No consent"], ["queued", "Queued"], ["error", "Errors"]];
+const FILTERS = [
+  ["", "All"],
+  ["pending", "No consent"],
+  ["queued", "Queued"],
+  ["error", "Errors"],
+];
 
 /** @type {Record<string, [import("../ui/widgets.js").Tone, string] | undefined>} */
 const BADGES = {
@@ -47,35 +60,50 @@ function passes({ state, queue, error, pairs }, filter) {
 function pairView(user, [emoji, { name, picture, picture_state, picture_error }]) {
   const src = apiUrl("/personas/picture", { hash: picture.slice(STORED_PICTURE.length) });
   const current = emoji.replaceAll(":", "") === user.emoji.replaceAll(":", "");
-  return h("li.pair", { key: emoji },
+  return h(
+    "li.pair",
+    { key: emoji },
     picture.startsWith(STORED_PICTURE)
       ? h("img.picture", { loading: "lazy", alt: `Picture for ${emoji}`, src })
       : h("span.picture", icon("person")),
-    h("div.grow",
+    h(
+      "div.grow",
       name ? h("p.prose", name) : h("p.muted", "Own name"),
       h("p.muted.mono.prose", emoji),
-      picture_error && h("p.problem", picture_error)),
+      picture_error && h("p.problem", picture_error),
+    ),
     picture_state === "fetching" && badge("info", "Fetching picture"),
-    current && badge("accent", "Current status"));
+    current && badge("accent", "Current status"),
+  );
 }
 
 /** @param {PersonaUser} user */
 function userView(user) {
   const pairs = Object.entries(user.pairs).map((entry) => pairView(user, entry));
   const folded = pairs.slice(PAIRS_UNFOLDED_MAX);
-  return h("li.card", { key: `${user.team}/${user.user}` },
-    h("div.card-head",
-      h("h2", { title: `${user.team}/${user.user}` },
-        person({ id: user.user, name: user.name || user.user })),
+  return h(
+    "li.card",
+    { key: `${user.team}/${user.user}` },
+    h(
+      "div.card-head",
+      h(
+        "h2",
+        { title: `${user.team}/${user.user}` },
+        person({ id: user.user, name: user.name || user.user }),
+      ),
       badgeOf(user.queue),
-      badgeOf(user.state)),
-    h("div.card-body.stack",
+      badgeOf(user.state),
+    ),
+    h(
+      "div.card-body.stack",
       user.error && banner("danger", "alert", "Last error:", user.error),
       pairs.length > 0
         ? h("ul.stack", pairs.slice(0, PAIRS_UNFOLDED_MAX))
         : h("p.muted", "No pairs yet."),
       folded.length > 0 &&
-        h("details", h("summary", `${folded.length} more`), h("ul.stack", folded))));
+        h("details", h("summary", `${folded.length} more`), h("ul.stack", folded)),
+    ),
+  );
 }
 
 /** @param {PersonaUser[]} users */
@@ -106,17 +134,27 @@ export function personasPage(signal) {
   function content({ users, next }) {
     const paged = Boolean(next || pager.after);
     if (users.length === 0 && !paged) {
-      return h("div.card", empty("person", "Nobody uses personas yet",
-        ["Type ", h("code", "/persona"), " in Slack to pair a status with a name and a picture."]));
+      return h(
+        "div.card",
+        empty("person", "Nobody uses personas yet", [
+          "Type ",
+          h("code", "/persona"),
+          " in Slack to pair a status with a name and a picture.",
+        ]),
+      );
     }
     const words = search.trim().toLowerCase();
-    const shown = users.filter((user) =>
-      passes(user, filter) && `${user.name} ${user.user}`.toLowerCase().includes(words));
+    const shown = users.filter(
+      (user) => passes(user, filter) && `${user.name} ${user.user}`.toLowerCase().includes(words),
+    );
     return [
       figuresView(users),
-      h("div.toolbar", { role: "search" },
+      h(
+        "div.toolbar",
+        { role: "search" },
         searchBox("Search users", search, (text) => (search = text)),
-        segments("Show", FILTERS, filter, (value) => (filter = value))),
+        segments("Show", FILTERS, filter, (value) => (filter = value)),
+      ),
       paged && h("p.muted.small", "The figures and the search cover this page of users."),
       shown.length > 0
         ? h("ul.card-grid.personas", shown.map(userView))

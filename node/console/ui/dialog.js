@@ -40,13 +40,19 @@ export function closeDialogs() {
 export function openForm({ title, action, draft, fields, send }) {
   draft.error = "";
   return openDialog(title, (close) =>
-    h("form.stack", { onsubmit: draft.submit((text) => send(text).then(close)) },
+    h(
+      "form.stack",
+      { onsubmit: draft.submit((text) => send(text).then(close)) },
       h("h2", title),
       fields(),
       formError(draft.error),
-      h("div.row.end",
+      h(
+        "div.row.end",
         button("Cancel", { onclick: close }),
-        button(action, { type: "submit", class: "primary", "aria-disabled": draft.busy }))));
+        button(action, { type: "submit", class: "primary", "aria-disabled": draft.busy }),
+      ),
+    ),
+  );
 }
 
 /**
@@ -73,9 +79,17 @@ export function editText({ name, title, label, value, action = "Save", send }) {
  */
 export function ask({ title, text, yes, no = "Cancel" }) {
   const dialog = openDialog(title, (close) =>
-    h("div.stack", h("h2", title), h("p.prose", text), h("div.row.end",
-      button(no, { onclick: close, autofocus: true }),
-      button(yes, { class: "primary", onclick: () => dialog.close("yes") }))));
+    h(
+      "div.stack",
+      h("h2", title),
+      h("p.prose", text),
+      h(
+        "div.row.end",
+        button(no, { onclick: close, autofocus: true }),
+        button(yes, { class: "primary", onclick: () => dialog.close("yes") }),
+      ),
+    ),
+  );
   return new Promise((resolve) => {
     dialog.addEventListener("close", () => resolve(dialog.returnValue === "yes"));
   });

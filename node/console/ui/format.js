@@ -1,10 +1,16 @@
 // Numbers, times and names as text.
 
 /** @type {[string, number][]} */
-const UNITS = [["d", 86_400], ["h", 3600], ["m", 60], ["s", 1]];
+const UNITS = [
+  ["d", 86_400],
+  ["h", 3600],
+  ["m", 60],
+  ["s", 1],
+];
 
 const DATE_TIME = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "medium" });
 const DATE = new Intl.DateTimeFormat(undefined, { dateStyle: "medium" });
+const DAY = new Intl.DateTimeFormat(undefined, { month: "short", day: "numeric", timeZone: "UTC" });
 const CLOCK = new Intl.DateTimeFormat(undefined, { timeStyle: "short" });
 
 /** @param {string} time */
@@ -13,6 +19,9 @@ export const dateTime = (time) => DATE_TIME.format(new Date(time));
 export const date = (time) => DATE.format(new Date(time));
 /** @param {string} time */
 export const clock = (time) => CLOCK.format(new Date(time));
+
+/** @param {string} day Such as "2026-03-04". */
+export const shortDay = (day) => DAY.format(new Date(day));
 
 /**
  * Returns the two largest units, as in "2h 5m".
@@ -55,8 +64,14 @@ export function bytes(count) {
   return `${Number((count / 1024 ** index).toFixed(1))} ${units[index]}`;
 }
 
+/** @param {string} text */
+const capitalized = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** @param {string} text One of the server's messages, which start in lower case. */
+export const sentence = (text) => capitalized(text) + (/(^|[.?!])$/.test(text) ? "" : ".");
+
 /**
  * Turns "time-to_resolve" into "Time to resolve".
  * @param {string} name
  */
-export const titleOf = (name) => name.charAt(0).toUpperCase() + name.slice(1).replace(/[-_]/g, " ");
+export const titleOf = (name) => capitalized(name.replace(/[-_]/g, " "));

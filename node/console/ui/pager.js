@@ -25,7 +25,9 @@ export class Pager {
       return resource.load();
     };
     const atEnd = !next || next === this.after;
-    return h("div.row.end", h("span.muted.small", `Page ${this.#cursors.length + 1}`),
+    return h(
+      "div.row.end",
+      h("span.muted.small", `Page ${this.#cursors.length + 1}`),
       button("Previous", {
         "aria-disabled": !this.after,
         onclick: () => this.after && turn(this.#cursors.slice(0, -1)),
@@ -33,6 +35,7 @@ export class Pager {
       button("Next", {
         "aria-disabled": atEnd,
         onclick: () => !atEnd && turn([...this.#cursors, next]),
-      }));
+      }),
+    );
   }
 }

@@ -21,17 +21,26 @@ const MARGIN_PX = 8;
  * @param {() => void} close
  */
 function choiceList(choices, close, focusChosen = true) {
-  return h("div.choices", choices.map(({ key, label, chosen, choose }) =>
-    h("button", {
-      key,
-      type: "button",
-      "aria-pressed": chosen,
-      autofocus: focusChosen && chosen,
-      onclick: () => {
-        close();
-        return choose();
-      },
-    }, h("span.grow", label), chosen && icon("check"))));
+  return h(
+    "div.choices",
+    choices.map(({ key, label, chosen, choose }) =>
+      h(
+        "button",
+        {
+          key,
+          type: "button",
+          "aria-pressed": chosen,
+          autofocus: focusChosen && chosen,
+          onclick: () => {
+            close();
+            return choose();
+          },
+        },
+        h("span.grow", label),
+        chosen && icon("check"),
+      ),
+    ),
+  );
 }
 
 /**
@@ -70,8 +79,8 @@ export function pick(event, label, choices) {
 /**
  * Offers the signed-in user, the people in `chosen` and the Slack users that match a search.
  * @param {Event} event The click on the button.
- * @param {{label: string, chosen: Person[], none?: string, choose: (who: Person | null) => unknown}}
- *   options `none` labels a choice of nobody.
+ * @param {{label: string, chosen: Person[], none?: string,
+ *   choose: (who: Person | null) => unknown}} options `none` labels a choice of nobody.
  */
 export function pickPerson(event, { label, chosen, none, choose }) {
   const closed = new AbortController();
@@ -83,8 +92,11 @@ export function pickPerson(event, { label, chosen, none, choose }) {
   /** @returns {Choice[]} */
   const choices = () => {
     const words = search.trim().toLowerCase();
-    const near = [...me, ...chosen].filter(({ name }) => name.toLowerCase().includes(words));
-    const people = new Map([...near, ...(found.data?.people ?? [])].map((who) => [who.id, who]));
+    // The server's answer may still be that for an earlier search.
+    const matches = [...me, ...chosen, ...(found.data?.people ?? [])].filter(({ id, name }) =>
+      `${name} ${id}`.toLowerCase().includes(words),
+    );
+    const people = new Map(matches.map((who) => [who.id, who]));
     const list = [...people.values()].map((who) => ({
       key: who.id,
       label: [person(who), who.id === me[0]?.id && h("span.muted", " (you)")],
@@ -99,9 +111,21 @@ export function pickPerson(event, { label, chosen, none, choose }) {
     search = typed.target.value;
     return found.load();
   };
+  /** @param {KeyboardEvent} press */
+  const onkeydown = (press) => {
+    if (press.key !== "Enter" || press.isComposing || !search.trim()) return;
+    press.preventDefault();
+    dialog.querySelector("button")?.click();
+  };
   const dialog = openBeside(event, label, (close) => [
-    h("input.input", { type: "search", placeholder: "Search people", "aria-label": "Search people",
-      value: search, oninput }),
+    h("input.input", {
+      type: "search",
+      placeholder: "Search people",
+      "aria-label": "Search people",
+      value: search,
+      oninput,
+      onkeydown,
+    }),
     choiceList(choices(), close, false),
     loaded(found, () => choices().length === 0 && h("p.muted.small", "Nobody matches.")),
   ]);

@@ -37,17 +37,25 @@ export function clearToasts() {
 }
 
 export function toastsView() {
-  return h("div.toasts", { role: "log", "aria-label": "Messages" },
+  return h(
+    "div.toasts",
+    { role: "log", "aria-label": "Messages" },
     toasts.map(({ id, text, failed, action }) =>
-      h("div.toast", { key: id, class: failed ? "danger" : "accent" },
+      h(
+        "div.toast",
+        { key: id, class: failed ? "danger" : "accent" },
         icon(failed ? "alert" : "info"),
         h("span.grow.prose", text),
-        action && button(action.label, {
-          class: "compact",
-          onclick: () => {
-            dismiss(id);
-            return action.run();
-          },
-        }),
-        iconButton("close", "Dismiss", { onclick: () => dismiss(id) }))));
+        action &&
+          button(action.label, {
+            class: "compact",
+            onclick: () => {
+              dismiss(id);
+              return action.run();
+            },
+          }),
+        iconButton("close", "Dismiss", { onclick: () => dismiss(id) }),
+      ),
+    ),
+  );
 }

@@ -18,10 +18,13 @@ const WEB_ADDRESS = /(\bhttps?:\/\/[^\s<>"|`\p{Cf}]*[^\s<>"|`\p{Cf}.,;:!?'”’
  * @param {string} text
  */
 export function prose(text) {
-  const parts = text.split(WEB_ADDRESS).map((part, index) =>
-    index % 2 === 1 && URL.canParse(part)
-      ? h("a", { href: part, target: "_blank", rel: "noopener noreferrer" }, part)
-      : part);
+  const parts = text
+    .split(WEB_ADDRESS)
+    .map((part, index) =>
+      index % 2 === 1 && URL.canParse(part)
+        ? h("a", { href: part, target: "_blank", rel: "noopener noreferrer" }, part)
+        : part,
+    );
   return h("span.prose", parts);
 }
 
@@ -38,8 +41,12 @@ export const badge = (tone, ...content) => h("span.badge", { class: tone }, cont
  * @param {...Child} content
  */
 export function banner(tone, name, title, ...content) {
-  return h("div.banner", { class: tone }, icon(name),
-    h("div.grow", title && [h("strong", title), " "], content));
+  return h(
+    "div.banner",
+    { class: tone },
+    icon(name),
+    h("div.grow", title && [h("strong", title), " "], content),
+  );
 }
 
 /** @param {string} message May be empty. */
@@ -58,7 +65,12 @@ export const button = (label, props) => h("button.button", { type: "button", ...
  * @param {Props} props
  */
 export const iconButton = (name, label, props) =>
-  button(icon(name), { class: "quiet compact square", "aria-label": label, title: label, ...props });
+  button(icon(name), {
+    class: "quiet compact square",
+    "aria-label": label,
+    title: label,
+    ...props,
+  });
 
 /**
  * @param {string} label
@@ -75,8 +87,11 @@ export const field = (label, control) => h("label.field", h("span", label), cont
 export function select(options, value, choose, props) {
   /** @param {{target: HTMLSelectElement}} event */
   const oninput = (event) => choose(event.target.value);
-  return h("select.input", { value, oninput, ...props },
-    options.map(([each, label]) => h("option", { key: each, value: each }, label)));
+  return h(
+    "select.input",
+    { value, oninput, ...props },
+    options.map(([each, label]) => h("option", { key: each, value: each }, label)),
+  );
 }
 
 /**
@@ -86,9 +101,17 @@ export function select(options, value, choose, props) {
  * @param {(value: string) => unknown} choose
  */
 export function segments(name, options, value, choose) {
-  return h("div.segments", { role: "group", "aria-label": name }, options.map(([each, label]) =>
-    h("button", { type: "button", "aria-pressed": each === value, onclick: () => choose(each) },
-      label)));
+  return h(
+    "div.segments",
+    { role: "group", "aria-label": name },
+    options.map(([each, label]) =>
+      h(
+        "button",
+        { type: "button", "aria-pressed": each === value, onclick: () => choose(each) },
+        label,
+      ),
+    ),
+  );
 }
 
 /**
@@ -99,14 +122,23 @@ export function segments(name, options, value, choose) {
 export function searchBox(label, value, search) {
   /** @param {{target: HTMLInputElement}} event */
   const oninput = (event) => search(event.target.value);
-  return h("div.search", icon("search"), h("input.input", {
-    type: "search", placeholder: label, "aria-label": label, "aria-keyshortcuts": "/", value, oninput,
-  }));
+  return h(
+    "div.search",
+    icon("search"),
+    h("input.input", {
+      type: "search",
+      placeholder: label,
+      "aria-label": label,
+      "aria-keyshortcuts": "/",
+      value,
+      oninput,
+    }),
+  );
 }
 
 /** @param {Person} who */
 export function avatar(who) {
-  const hash = [...who.id].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 9973, 0);
+  const hash = [...who.id].reduce((sum, letter) => (sum * 33 + letter.charCodeAt(0)) % 9973, 0);
   const initial = who.name.match(/[\p{L}\p{N}]/u)?.[0].toUpperCase() ?? "?";
   const tone = AVATAR_TONES[hash % AVATAR_TONES.length];
   return h("span.avatar", { class: tone, "aria-hidden": true, "data-initial": initial });
@@ -124,8 +156,12 @@ export const timeAgo = (time) => h("time", { datetime: time, title: dateTime(tim
  * @param {...Child} content
  */
 export function card(title, actions, ...content) {
-  return h("section.card", { "aria-label": title, tabindex: -1 },
-    h("div.card-head", h("h2", title), actions), content);
+  return h(
+    "section.card",
+    { "aria-label": title, tabindex: -1 },
+    h("div.card-head", h("h2", title), actions),
+    content,
+  );
 }
 
 /**
@@ -139,8 +175,10 @@ export function pageHead(title, subtitle, ...actions) {
 
 /** @param {[string, Child][]} figures Pairs of a label and its value. */
 export function stats(figures) {
-  return h("dl.stats",
-    figures.map(([label, value]) => h("div.card.stat", h("dt", label), h("dd", value))));
+  return h(
+    "dl.stats",
+    figures.map(([label, value]) => h("div.card.stat", h("dt", label), h("dd", value))),
+  );
 }
 
 /**
@@ -150,10 +188,30 @@ export function stats(figures) {
  * @param {{key: string, cells: Child[]}[]} rows
  */
 export function table(name, headings, rows) {
-  return h("div.table-wrap", h("table.table.stacking", { "aria-label": name },
-    h("thead", h("tr", headings.map((heading) => h("th", { scope: "col" }, heading)))),
-    h("tbody", rows.map(({ key, cells }) => h("tr", { key },
-      cells.map((cell, index) => h("td", { "data-label": headings[index] }, h("div", cell))))))));
+  return h(
+    "div.table-wrap",
+    h(
+      "table.table.stacking",
+      { "aria-label": name },
+      h(
+        "thead",
+        h(
+          "tr",
+          headings.map((heading) => h("th", { scope: "col" }, heading)),
+        ),
+      ),
+      h(
+        "tbody",
+        rows.map(({ key, cells }) =>
+          h(
+            "tr",
+            { key },
+            cells.map((cell, index) => h("td", { "data-label": headings[index] }, h("div", cell))),
+          ),
+        ),
+      ),
+    ),
+  );
 }
 
 /**
@@ -176,10 +234,16 @@ export function empty(name, title, text, action, tone = "neutral") {
 export function loaded(resource, view) {
   if (resource.data) return view(resource.data);
   if (!resource.error) {
-    return h("div.card-body.stack", { role: "status", "aria-label": "Loading" },
-      [1, 2, 3, 4].map(() => h("div.skeleton")));
+    return h(
+      "div.card-body.stack",
+      { role: "status", "aria-label": "Loading" },
+      [1, 2, 3, 4].map(() => h("div.skeleton")),
+    );
   }
   const retry = button("Try again", { onclick: () => resource.load() });
-  return h("div", { role: "alert" },
-    empty("alert", "This could not be loaded", resource.error.message, retry, "danger"));
+  return h(
+    "div",
+    { role: "alert" },
+    empty("alert", "This could not be loaded", resource.error.message, retry, "danger"),
+  );
 }

@@ -3,7 +3,7 @@
 import { resourceAt } from "../../api/resource.js";
 import { session } from "../../api/session.js";
 import { h } from "../../ui/dom.js";
-import { bytes, duration } from "../../ui/format.js";
+import { bytes, duration, sentence } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { badge, card, empty, loaded, pageHead, stats, table } from "../../ui/widgets.js";
 import { backlogsOf, backlogView, webhooksView } from "./deliveries.js";
@@ -32,15 +32,28 @@ function figuresView(status) {
 /** @param {Finding[]} findings */
 function healthView(findings) {
   const sorted = [...findings].sort((a, b) => Number(b.wrong) - Number(a.wrong));
-  return card("Health", null, findings.length === 0
-    ? empty("ok", "All checks pass", "This peer reports no problems.", null, "success")
-    : h("ul.items", sorted.map(({ name, what, todo, wrong }) =>
-      h("li.finding", { class: wrong ? "danger" : "info" },
-        icon(wrong ? "alert" : "info"),
-        h("div.grow",
-          h("p.prose", h("span.visually-hidden", wrong ? "Problem: " : "Note: "), what),
-          h("p.muted.small.prose", todo),
-          h("p.muted.mono", name))))));
+  return card(
+    "Health",
+    null,
+    findings.length === 0
+      ? h("p.card-body.finding.success", icon("ok"), "The checks of this peer find no problems.")
+      : h(
+          "ul.items",
+          sorted.map(({ name, what, todo, wrong }) =>
+            h(
+              "li.finding",
+              { class: wrong ? "danger" : "info" },
+              icon(wrong ? "alert" : "info"),
+              h(
+                "div.grow",
+                h("p.prose", h("span.visually-hidden", wrong ? "Problem: " : "Note: "), what),
+                h("p.muted.small.prose", sentence(todo)),
+                h("p.muted.mono", name),
+              ),
+            ),
+          ),
+        ),
+  );
 }
 
 /** @param {PeerStatus} peer */
@@ -51,8 +64,12 @@ function peerRow(peer) {
     cells: [
       h("strong", peer.name),
       [
-        h("div.row", badge(tone, label), isUnreachable(peer) &&
-          h("span.muted.small", `${peer.member} for ${duration(peer.member_for_s)}`)),
+        h(
+          "div.row",
+          badge(tone, label),
+          isUnreachable(peer) &&
+            h("span.muted.small", `${peer.member} for ${duration(peer.member_for_s)}`),
+        ),
         peer.trouble && h("p.muted.small.trouble", peer.trouble),
       ],
       lagText(peer),
@@ -68,13 +85,18 @@ function clusterView({ status, findings }) {
   const alone = status.peers.length === 0;
   return [
     figuresView(status),
-    h("div.cluster-columns",
-      h("div.stack",
-        card("Links", h("span.muted.small", status.software), alone
+    h(
+      "div.cluster-columns",
+      card(
+        "Links",
+        h("span.muted.small", status.software),
+        alone
           ? empty("cluster", "This peer is alone", "Add peers so that Muster survives its failure.")
-          : topologyView(status)),
-        backlogView(status)),
-      healthView(findings)),
+          : topologyView(status),
+      ),
+      backlogView(status),
+    ),
+    healthView(findings),
     !alone && card("Peers", null, table("Peers", headings, status.peers.map(peerRow))),
   ];
 }

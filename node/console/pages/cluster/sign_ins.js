@@ -27,7 +27,8 @@ export function signInsSection(signal) {
 
   /** @param {SignIn} signIn */
   async function revoke({ subject, user }) {
-    const text = "All of their sessions end, on every peer. They can sign in again with a new " +
+    const text =
+      "All of their sessions end, on every peer. They can sign in again with a new " +
       "link or a valid token.";
     if (!(await ask({ title: `Sign ${user.name} out?`, text, yes: "Revoke" }))) return;
     try {
@@ -55,7 +56,14 @@ export function signInsSection(signal) {
       }),
     ],
   });
-  return () => card("Sign-ins", pager.view(list), loaded(list, ({ sign_ins }) => sign_ins.length > 0
-    ? table("Sign-ins", HEADINGS, sign_ins.map(row))
-    : empty("person", "No sign-ins", "Nobody on this page of the list is signed in.")));
+  return () =>
+    card(
+      "Sign-ins",
+      pager.view(list),
+      loaded(list, ({ sign_ins }) =>
+        sign_ins.length > 0
+          ? table("Sign-ins", HEADINGS, sign_ins.map(row))
+          : empty("person", "No sign-ins", "Nobody on this page of the list is signed in."),
+      ),
+    );
 }

@@ -40,11 +40,14 @@ export function lagText({ lag, lag_seconds }) {
 /** @param {{x: number, y: number, width: number, name: string, note: string, tone: Tone}} node */
 function nodeView({ x, y, width, name, note, tone }) {
   const lengthMax = narrow.matches ? NAME_LENGTH_MAX : NAME_LENGTH_MAX + 4;
-  return h("g.node", { class: tone, transform: `translate(${x} ${y - NODE_HEIGHT / 2})` },
+  return h(
+    "g.node",
+    { class: tone, transform: `translate(${x} ${y - NODE_HEIGHT / 2})` },
     h("rect", { width, height: NODE_HEIGHT, rx: 10 }),
     h("circle", { cx: 15, cy: 19, r: 4 }),
     h("text.name", { x: 26, y: 23 }, name.length > lengthMax ? `…${name.slice(-lengthMax)}` : name),
-    h("text", { x: 26, y: 40 }, note));
+    h("text", { x: 26, y: 40 }, note),
+  );
 }
 
 /** @param {Status} status */
@@ -60,31 +63,59 @@ export function topologyView(status) {
   const middle = height / 2;
   const bend = nodeWidth + (right - nodeWidth) * (narrow.matches ? 0.35 : 0.6);
   const summary = peers.map((peer) => `${peer.name}: ${linkOf(peer).label}`).join(", ");
-  return h("figure.card-body",
-    h("svg.topology", {
-      viewBox: `0 0 ${width} ${height}`,
-      role: "img",
-      "aria-label": `Links of ${status.name}. ${summary}`,
-    },
-    firstCut >= 0 && h("g.partition.danger",
-      { transform: `translate(${right - MARGIN + 1} ${firstCut * ROW_HEIGHT + 1})` },
-      h("rect", { width: nodeWidth + 2 * MARGIN - 2, height: height - firstCut * ROW_HEIGHT - 2,
-        rx: 14 }),
-      h("text", { x: MARGIN, y: 23 }, "Cut off or down")),
-    peers.map((peer, row) => {
-      const { label, tone } = linkOf(peer);
-      const y = topOf(row) + ROW_HEIGHT / 2;
-      const half = (nodeWidth + bend) / 2;
-      const lag = peer.lag ? `${peer.lag.toLocaleString()} behind` : lagText(peer);
-      return h("g", { key: peer.name },
-        h("g.link", { class: `${tone} ${peer.state === "linked" ? "" : "broken"}` },
-          h("path", { d: `M${nodeWidth} ${middle}C${half} ${middle} ${half} ${y} ${bend} ${y}` +
-            `H${right}` }),
-          h("text", { x: right - MARGIN - 4, y: y - 8 }, lag)),
-        nodeView({ x: right, y, width: nodeWidth, name: peer.name, note: label, tone }));
-    }),
-    nodeView({ x: 1, y: middle, width: nodeWidth, name: status.name, note: "This peer",
-      tone: "accent" })),
-    sorted.length > peers.length && h("figcaption.muted.small",
-      `The ${peers.length} weakest of ${sorted.length} links. The table lists all peers.`));
+  return h(
+    "figure.card-body",
+    h(
+      "svg.topology",
+      {
+        viewBox: `0 0 ${width} ${height}`,
+        role: "img",
+        "aria-label": `Links of ${status.name}. ${summary}`,
+      },
+      firstCut >= 0 &&
+        h(
+          "g.partition.danger",
+          { transform: `translate(${right - MARGIN + 1} ${firstCut * ROW_HEIGHT + 1})` },
+          h("rect", {
+            width: nodeWidth + 2 * MARGIN - 2,
+            height: height - firstCut * ROW_HEIGHT - 2,
+            rx: 14,
+          }),
+          h("text", { x: MARGIN, y: 23 }, "Cut off or down"),
+        ),
+      peers.map((peer, row) => {
+        const { label, tone } = linkOf(peer);
+        const y = topOf(row) + ROW_HEIGHT / 2;
+        const half = (nodeWidth + bend) / 2;
+        const lag = peer.lag ? `${peer.lag.toLocaleString()} behind` : lagText(peer);
+        return h(
+          "g",
+          { key: peer.name },
+          h(
+            "g.link",
+            { class: `${tone} ${peer.state === "linked" ? "" : "broken"}` },
+            h("path", {
+              d:
+                `M${nodeWidth} ${middle}C${half} ${middle} ${half} ${y} ${bend} ${y}` + `H${right}`,
+            }),
+            h("text", { x: right - MARGIN - 4, y: y - 8 }, lag),
+          ),
+          nodeView({ x: right, y, width: nodeWidth, name: peer.name, note: label, tone }),
+        );
+      }),
+      nodeView({
+        x: 1,
+        y: middle,
+        width: nodeWidth,
+        name: status.name,
+        note: "This peer",
+        tone: "accent",
+      }),
+    ),
+    sorted.length > peers.length &&
+      h(
+        "figcaption.muted.small",
+        `The ${peers.length} weakest of ${sorted.length} links. The table lists all peers.`,
+      ),
+  );
 }

@@ -19,10 +19,21 @@ import { phaseLabel, severityBadge } from "./labels.js";
  */
 function property(label, value, edit) {
   const content = value ?? h("span.muted", "Not set");
-  return h("div.property", { key: label }, h("dt", label), h("dd", edit
-    ? button([h("span.visually-hidden", `${label}: `), h("span.grow", content), icon("down")],
-      { class: "quiet chooser", "aria-haspopup": "dialog", onclick: edit })
-    : content));
+  return h(
+    "div.property",
+    { key: label },
+    h("dt", label),
+    h(
+      "dd",
+      edit
+        ? button([h("span.visually-hidden", `${label}: `), h("span.grow", content), icon("down")], {
+            class: "quiet chooser",
+            "aria-haspopup": "dialog",
+            onclick: edit,
+          })
+        : content,
+    ),
+  );
 }
 
 /**
@@ -49,15 +60,24 @@ function mainProperties(store, incident) {
   }));
   const editable = store.editable && settings !== null;
   return [
-    property("Severity", severityBadge(severity, settings),
-      editable && ((event) => pick(event, "Severity", severities))),
+    property(
+      "Severity",
+      severityBadge(severity, settings),
+      editable && ((event) => pick(event, "Severity", severities)),
+    ),
     property("Phase", phaseLabel(phase), editable && ((event) => pick(event, "Phase", phases))),
-    property("Lead", lead && person(lead), editable && ((event) => pickPerson(event, {
-      label: "Lead",
-      chosen: lead ? [lead] : [],
-      none: "No lead",
-      choose: (who) => set("lead", who?.id ?? null),
-    }))),
+    property(
+      "Lead",
+      lead && person(lead),
+      editable &&
+        ((event) =>
+          pickPerson(event, {
+            label: "Lead",
+            chosen: lead ? [lead] : [],
+            none: "No lead",
+            choose: (who) => set("lead", who?.id ?? null),
+          })),
+    ),
   ];
 }
 
@@ -67,24 +87,32 @@ function mainProperties(store, incident) {
  */
 function roleProperty(store, { name, person: holder }) {
   const label = `${titleOf(name)} role`;
-  return property(label, person(holder), store.editable && ((event) => pickPerson(event, {
+  return property(
     label,
-    chosen: [holder],
-    none: "Remove the role",
-    choose: (who) => store.attempt("PATCH", "", { roles: { [name]: who?.id ?? null } }),
-  })));
+    person(holder),
+    store.editable &&
+      ((event) =>
+        pickPerson(event, {
+          label,
+          chosen: [holder],
+          none: "Remove the role",
+          choose: (who) => store.attempt("PATCH", "", { roles: { [name]: who?.id ?? null } }),
+        })),
+  );
 }
 
 /** @param {IncidentStore} store */
 function addRoleButton(store) {
   /** @param {Person | null} who */
-  const choose = (who) => who && editText({
-    name: store.draftName("role"),
-    title: `Give ${who.name} a role`,
-    label: "Role, such as comms or scribe",
-    value: "",
-    send: (name) => store.send("PATCH", "", { roles: { [name]: who.id } }),
-  });
+  const choose = (who) =>
+    who &&
+    editText({
+      name: store.draftName("role"),
+      title: `Give ${who.name} a role`,
+      label: "Role, such as comms or scribe",
+      value: "",
+      send: (name) => store.send("PATCH", "", { roles: { [name]: who.id } }),
+    });
   return button([icon("plus"), "Add role"], {
     class: "quiet compact",
     onclick: (/** @type {Event} */ event) =>
@@ -101,13 +129,25 @@ const moment = (time) => h("time", { datetime: time }, `${date(time)}, ${clock(t
  */
 export function detailsView(store, incident) {
   const { declared_by, resolved_at, participants } = incident;
-  return h("div.details", card("Details", store.editable && addRoleButton(store),
-    h("dl.properties",
-      mainProperties(store, incident),
-      incident.roles.filter(({ name }) => name !== "lead").map((role) => roleProperty(store, role))),
-    h("dl.properties",
-      property("Started", moment(incident.started_at)),
-      resolved_at && property("Resolved", moment(resolved_at)),
-      declared_by && property("Declared by", person(declared_by)),
-      participants.length > 0 && property("Participants", h("div.row", participants.map(person))))));
+  return h(
+    "div.details",
+    card(
+      "Details",
+      store.editable && addRoleButton(store),
+      h(
+        "dl.properties",
+        mainProperties(store, incident),
+        incident.roles
+          .filter(({ name }) => name !== "lead")
+          .map((role) => roleProperty(store, role)),
+      ),
+      h(
+        "dl.properties",
+        property("Started", moment(incident.started_at)),
+        resolved_at && property("Resolved", moment(resolved_at)),
+        declared_by && property("Declared by", person(declared_by)),
+        participants.length > 0 && property("Participants", h("div.row", participants.map(person))),
+      ),
+    ),
+  );
 }

@@ -37,12 +37,24 @@ export function historyBar(store) {
   const { times, index } = stepsOf(store);
   /** @param {number} step A step after the last one is the present. */
   const go = (step) => step >= 0 && store.travel(times[step] ?? null);
-  return h("section.history.accent", { "aria-label": "History" },
-    h("p", { role: "status" }, h("strong", `As of ${dateTime(store.at)}`),
-      h("span.small", `Step ${index + 1} of ${times.length} · read-only`)),
-    h("div.row.grow",
-      button(icon("left"), { class: "square", "aria-label": "Earlier", "aria-keyshortcuts": "[",
-        "aria-disabled": index <= 0, onclick: () => go(index - 1) }),
+  return h(
+    "section.history.accent",
+    { "aria-label": "History" },
+    h(
+      "p",
+      { role: "status" },
+      h("strong", `As of ${dateTime(store.at)}`),
+      h("span.small", `Step ${index + 1} of ${times.length} · read-only`),
+    ),
+    h(
+      "div.row.grow",
+      button(icon("left"), {
+        class: "square",
+        "aria-label": "Earlier",
+        "aria-keyshortcuts": "[",
+        "aria-disabled": index <= 0,
+        onclick: () => go(index - 1),
+      }),
       h("input.grow", {
         type: "range",
         "aria-label": "Point in time",
@@ -50,9 +62,16 @@ export function historyBar(store) {
         min: 0,
         max: Math.max(0, times.length - 1),
         value: `${Math.max(0, index)}`,
-        oninput: (/** @type {{target: HTMLInputElement}} */ event) => go(event.target.valueAsNumber),
+        oninput: (/** @type {{target: HTMLInputElement}} */ event) =>
+          go(event.target.valueAsNumber),
       }),
-      button(icon("right"), { class: "square", "aria-label": "Later", "aria-keyshortcuts": "]",
-        onclick: () => go(index + 1) })),
-    button("Back to live", { class: "primary", onclick: () => store.travel(null) }));
+      button(icon("right"), {
+        class: "square",
+        "aria-label": "Later",
+        "aria-keyshortcuts": "]",
+        onclick: () => go(index + 1),
+      }),
+    ),
+    button("Back to live", { class: "primary", onclick: () => store.travel(null) }),
+  );
 }

@@ -40,13 +40,19 @@ export function severityBadge(severity, settings) {
 
 /** @param {string | null} phase */
 export function phaseLabel(phase) {
-  return h("span.phase", h("span.dot", { class: PHASE_TONES.get(phase) ?? "neutral" }),
-    phase ? titleOf(phase) : "Not declared");
+  return h(
+    "span.phase",
+    h("span.dot", { class: PHASE_TONES.get(phase) ?? "neutral" }),
+    phase ? titleOf(phase) : "Not declared",
+  );
 }
 
 /** @param {Summary} incident */
 export function channelLabel({ channel, private: isPrivate }) {
-  return h("span.channel", icon(isPrivate ? "lock" : "hash"),
+  return h(
+    "span.channel",
+    icon(isPrivate ? "lock" : "hash"),
     isPrivate && h("span.visually-hidden", "Private: "),
-    h("bdi", channel ? (channel.name ?? channel.id) : "No Slack channel yet"));
+    h("bdi", channel ? (channel.name ?? channel.id) : "No Slack channel yet"),
+  );
 }

@@ -7,7 +7,15 @@ import { h } from "../../ui/dom.js";
 import { duration, secondsBetween } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import {
-  banner, button, card, empty, iconButton, loaded, person, prose, timeAgo,
+  banner,
+  button,
+  card,
+  empty,
+  iconButton,
+  loaded,
+  person,
+  prose,
+  timeAgo,
 } from "../../ui/widgets.js";
 import { conflictsView } from "./conflicts.js";
 import { detailsView } from "./details.js";
@@ -48,38 +56,58 @@ export class IncidentPage {
       shown.data ? this.#head(shown.data) : h("h1.visually-hidden", this.title),
       live.data && historyBar(this.#store),
       failure && banner("warning", "alert", "This page may be out of date.", failure.message),
-      shown.data ? this.#body(shown.data) : h("div.card", live.error?.status === 404
-        ? empty("search", "Incident not found",
-          "It does not exist, it is private, or it has not reached this peer yet.")
-        : loaded(shown, () => null)),
+      shown.data
+        ? this.#body(shown.data)
+        : h(
+            "div.card",
+            live.error?.status === 404
+              ? empty(
+                  "search",
+                  "Incident not found",
+                  "It does not exist, it is private, or it has not reached this peer yet.",
+                )
+              : loaded(shown, () => null),
+          ),
     ];
   }
 
   /** @param {Incident} incident */
   #head(incident) {
     const store = this.#store;
-    const rename = () => editText({
-      name: store.draftName("title"),
-      title: "Rename the incident",
-      label: "Title",
-      value: incident.title,
-      send: (title) =>
-        store.send("PATCH", "", { title, versions: { title: incident.versions.title } }),
-    });
+    const rename = () =>
+      editText({
+        name: store.draftName("title"),
+        title: "Rename the incident",
+        label: "Title",
+        value: incident.title,
+        send: (title) =>
+          store.send("PATCH", "", { title, versions: { title: incident.versions.title } }),
+      });
     const postmortem = apiUrl(`${store.path}/postmortem`, { format: "md" });
-    return h("div.page-head",
-      h("div.grow.stack.tight",
-        h("div.title", h("h1.prose", incident.title),
-          store.editable && iconButton("edit", "Rename", { onclick: rename })),
-        h("div.facts",
+    return h(
+      "div.page-head",
+      h(
+        "div.grow.stack.tight",
+        h(
+          "div.title",
+          h("h1.prose", incident.title),
+          store.editable && iconButton("edit", "Rename", { onclick: rename }),
+        ),
+        h(
+          "div.facts",
           severityBadge(incident.severity, store.settings.data),
           phaseLabel(incident.phase),
           this.#age(incident),
-          channelLabel(incident))),
-      h("div.row",
+          channelLabel(incident),
+        ),
+      ),
+      h(
+        "div.row",
         historyButton(store),
         h("a.button", { href: postmortem, download: true }, icon("download"), "Postmortem"),
-        store.editable && incident.state !== "undeclared" && this.#resolveButton(incident)));
+        store.editable && incident.state !== "undeclared" && this.#resolveButton(incident),
+      ),
+    );
   }
 
   /** @param {Incident} incident */
@@ -93,12 +121,17 @@ export class IncidentPage {
   /** @param {Incident} incident */
   #resolveButton({ state, versions }) {
     const open = state === "open";
-    const body = { phase: open ? "resolved" : "investigating", versions: { phase: versions.phase } };
+    const body = {
+      phase: open ? "resolved" : "investigating",
+      versions: { phase: versions.phase },
+    };
     // The second click of a double click must not undo the first.
     const onclick = (/** @type {MouseEvent} */ event) =>
       event.detail < 2 && this.#store.attempt("PATCH", "", body);
-    return button([icon(open ? "check" : "undo"), open ? "Resolve" : "Reopen"],
-      { class: open && "primary", onclick });
+    return button([icon(open ? "check" : "undo"), open ? "Resolve" : "Reopen"], {
+      class: open && "primary",
+      onclick,
+    });
   }
 
   /** @param {Incident} incident */
@@ -107,14 +140,21 @@ export class IncidentPage {
     return [
       !this.#store.at && channelNotice(incident),
       conflictsView(this.#store, incident),
-      h("div.incident-columns",
-        h("div.stack",
-          update && card("Latest update",
-            h("span.row.muted.small", person(update.by), timeAgo(update.at)),
-            h("p.card-body", prose(update.text))),
+      h(
+        "div.incident-columns",
+        h(
+          "div.stack",
+          update &&
+            card(
+              "Latest update",
+              h("span.row.muted.small", person(update.by), timeAgo(update.at)),
+              h("p.card-body", prose(update.text)),
+            ),
           this.#tasks.view(incident),
-          this.#timeline.view()),
-        detailsView(this.#store, incident)),
+          this.#timeline.view(),
+        ),
+        detailsView(this.#store, incident),
+      ),
     ];
   }
 }
@@ -123,9 +163,17 @@ export class IncidentPage {
 function channelNotice({ channel, channel_error }) {
   if (channel) return null;
   if (channel_error) {
-    return banner("warning", "alert", "Slack refused to create the channel.",
-      `You can keep working here. Slack's reason: ${channel_error}`);
+    return banner(
+      "warning",
+      "alert",
+      "Slack refused to create the channel.",
+      `You can keep working here. Slack's reason: ${channel_error}`,
+    );
   }
-  return banner("info", "hash", "This incident has no Slack channel yet.",
-    "Muster creates it and posts the board as soon as Slack answers.");
+  return banner(
+    "info",
+    "hash",
+    "This incident has no Slack channel yet.",
+    "Muster creates it and posts the board as soon as Slack answers.",
+  );
 }

@@ -31,8 +31,9 @@ export class IncidentStore {
     /** @type {Resource<{timeline: TimelineEntry[]}>} */
     this.timeline = new Resource(signal, () => request("GET", `${this.path}/timeline`, { signal }));
     /** @type {Resource<Incident>} */
-    this.past = new Resource(signal,
-      () => request("GET", this.path, { query: { at: this.at }, signal }));
+    this.past = new Resource(signal, () =>
+      request("GET", this.path, { query: { at: this.at }, signal }),
+    );
     /** @type {Resource<Incident>} */
     this.live = new Resource(signal, () => request("GET", this.path, { signal }));
     this.live.follow(async (incident) => {

@@ -40,29 +40,49 @@ export class TaskList {
     const removed = tasks.filter((task) => task.removed);
     const finished = present.filter((task) => task.finished).length;
     const { editable } = this.#store;
-    return card("Tasks",
+    return card(
+      "Tasks",
       [
         present.length > 0 && h("span.muted.small", `${finished} of ${present.length} finished`),
         editable && this.#playbookButton(),
       ],
       present.length > 0
-        ? h("ul.tasks", present.map((task) => this.#row(task)))
+        ? h(
+            "ul.tasks",
+            present.map((task) => this.#row(task)),
+          )
         : h("p.card-body.muted", "No tasks yet."),
       editable && this.#addForm(),
-      removed.length > 0 && h("details.removed",
-        h("summary", plural(removed.length, "removed task")),
-        h("ul.tasks", removed.map((task) => this.#removedRow(task)))));
+      removed.length > 0 &&
+        h(
+          "details.removed",
+          h("summary", plural(removed.length, "removed task")),
+          h(
+            "ul.tasks",
+            removed.map((task) => this.#removedRow(task)),
+          ),
+        ),
+    );
   }
 
   #addForm() {
     const draft = this.#store.draft("task");
     const onsubmit = draft.submit((text) => this.#store.send("POST", "/tasks", { text }));
-    return h("form.add-task.stack.tight", { onsubmit },
-      h("div.row",
-        h("input.input.grow", { ...draft.input, placeholder: "Add a task", "aria-label": "New task",
-          "aria-keyshortcuts": "t" }),
-        button("Add", { type: "submit", "aria-disabled": draft.busy })),
-      formError(draft.error));
+    return h(
+      "form.add-task.stack.tight",
+      { onsubmit },
+      h(
+        "div.row",
+        h("input.input.grow", {
+          ...draft.input,
+          placeholder: "Add a task",
+          "aria-label": "New task",
+          "aria-keyshortcuts": "t",
+        }),
+        button("Add", { type: "submit", "aria-disabled": draft.busy }),
+      ),
+      formError(draft.error),
+    );
   }
 
   #playbookButton() {
@@ -71,68 +91,92 @@ export class TaskList {
       label: name,
       choose: () => this.#store.attempt("POST", "/commands", { text: `playbook ${name}` }),
     }));
-    return choices.length > 0 && button(["Run playbook", icon("down")], {
-      class: "quiet compact",
-      "aria-haspopup": "dialog",
-      onclick: (/** @type {Event} */ event) => pick(event, "Playbooks", choices),
-    });
+    return (
+      choices.length > 0 &&
+      button(["Run playbook", icon("down")], {
+        class: "quiet compact",
+        "aria-haspopup": "dialog",
+        onclick: (/** @type {Event} */ event) => pick(event, "Playbooks", choices),
+      })
+    );
   }
 
   /** @param {Task} task */
   #row(task) {
     const { editable } = this.#store;
-    return h("li.task", { key: task.id, class: task.finished && "finished" },
+    return h(
+      "li.task",
+      { key: task.id, class: task.finished && "finished" },
       this.#checkbox(task),
       h("div.text", h("span.number", `#${task.number}`), prose(task.text)),
-      h("div.controls", editable
-        ? [
-          this.#assignButton(task),
-          this.#statusButton(task),
-          iconButton("edit", `Edit #${task.number}`, { onclick: () => this.#edit(task) }),
-          iconButton("trash", `Remove #${task.number}`, { onclick: () => this.#remove(task) }),
-        ]
-        : [task.assignees.map(person), statusBadge(task.status)]));
+      h(
+        "div.controls",
+        editable
+          ? [
+              this.#assignButton(task),
+              this.#statusButton(task),
+              iconButton("edit", `Edit #${task.number}`, { onclick: () => this.#edit(task) }),
+              iconButton("trash", `Remove #${task.number}`, { onclick: () => this.#remove(task) }),
+            ]
+          : [task.assignees.map(person), statusBadge(task.status)],
+      ),
+    );
   }
 
   /** @param {Task} task */
   #removedRow(task) {
-    return h("li.task.finished", { key: task.id },
+    return h(
+      "li.task.finished",
+      { key: task.id },
       h("div.text", h("span.number", `#${task.number}`), prose(task.text)),
-      this.#store.editable && button("Restore", {
-        class: "compact",
-        "aria-label": `Restore #${task.number}`,
-        onclick: () => this.#restore(task),
-      }));
+      this.#store.editable &&
+        button("Restore", {
+          class: "compact",
+          "aria-label": `Restore #${task.number}`,
+          onclick: () => this.#restore(task),
+        }),
+    );
   }
 
   /** @param {Task} task */
   #checkbox(task) {
     // The first status is the default, and "done" always exists.
     const status = task.finished ? this.#store.settings.data?.statuses[0].name : "done";
-    return h("button.tick", {
-      type: "button",
-      role: "checkbox",
-      "aria-checked": task.finished,
-      "aria-label": `#${task.number} finished`,
-      "data-row": true,
-      disabled: !this.#store.editable || !status,
-      onclick: () => status && this.#setStatus(task, status),
-    }, icon("check"));
+    return h(
+      "button.tick",
+      {
+        type: "button",
+        role: "checkbox",
+        "aria-checked": task.finished,
+        "aria-label": `#${task.number} finished`,
+        "data-row": true,
+        disabled: !this.#store.editable || !status,
+        onclick: () => status && this.#setStatus(task, status),
+      },
+      icon("check"),
+    );
   }
 
   /** @param {Task} task */
   #statusButton(task) {
     const label = `Status of #${task.number}`;
     /** @param {Event} event */
-    const onclick = (event) => pick(event, label,
-      (this.#store.settings.data?.statuses ?? []).map(({ name }) => ({
-        key: name,
-        label: statusBadge(name),
-        chosen: name === task.status,
-        choose: () => this.#setStatus(task, name),
-      })));
-    return button([h("span.visually-hidden", `${label}: `), statusBadge(task.status)],
-      { class: "quiet compact status", "aria-haspopup": "dialog", onclick });
+    const onclick = (event) =>
+      pick(
+        event,
+        label,
+        (this.#store.settings.data?.statuses ?? []).map(({ name }) => ({
+          key: name,
+          label: statusBadge(name),
+          chosen: name === task.status,
+          choose: () => this.#setStatus(task, name),
+        })),
+      );
+    return button([h("span.visually-hidden", `${label}: `), statusBadge(task.status)], {
+      class: "quiet compact status",
+      "aria-haspopup": "dialog",
+      onclick,
+    });
   }
 
   /** @param {Task} task */
@@ -140,17 +184,21 @@ export class TaskList {
     const { assignees } = task;
     const label = `Assignees of #${task.number}`;
     /** @param {Event} event */
-    const onclick = (event) => pickPerson(event, {
-      label,
-      chosen: assignees,
-      choose: (who) => {
-        const verb = assignees.some(({ id }) => id === who?.id) ? "unassign" : "assign";
-        return this.#store.attempt("PATCH", routeOf(task), { [verb]: [who?.id] });
-      },
-    });
+    const onclick = (event) =>
+      pickPerson(event, {
+        label,
+        chosen: assignees,
+        choose: (who) => {
+          const verb = assignees.some(({ id }) => id === who?.id) ? "unassign" : "assign";
+          return this.#store.attempt("PATCH", routeOf(task), { [verb]: [who?.id] });
+        },
+      });
     const content = assignees.length > 0 ? assignees.map(person) : [icon("person"), "Assign"];
-    return button([h("span.visually-hidden", `${label}: `), content],
-      { class: "quiet compact assignees", "aria-haspopup": "dialog", onclick });
+    return button([h("span.visually-hidden", `${label}: `), content], {
+      class: "quiet compact assignees",
+      "aria-haspopup": "dialog",
+      onclick,
+    });
   }
 
   /**
@@ -177,7 +225,9 @@ export class TaskList {
   /** @param {Task} task */
   async #remove(task) {
     if (!(await this.#store.attempt("DELETE", routeOf(task)))) return;
-    toast(`Removed #${task.number}.`, { action: { label: "Undo", run: () => this.#restore(task) } });
+    toast(`Removed #${task.number}.`, {
+      action: { label: "Undo", run: () => this.#restore(task) },
+    });
   }
 
   /** @param {Task} task */

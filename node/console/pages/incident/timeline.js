@@ -18,10 +18,12 @@ const MARKS = [
   [/resolved/, "check", "success"],
   [/^alert/, "bell", "danger"],
   [/declared|reopened/, "flag", "danger"],
-  [/^update/, "message", "accent"],
+  [/^update|phase/, "message", "accent"],
   [/^note|^message/, "note", "info"],
   [/lead|role|assign/, "person", "neutral"],
-  [/^task/, "ok", "neutral"],
+  [/^task.added/, "plus", "neutral"],
+  [/^task.finished/, "check", "success"],
+  [/^conflict/, "conflict", "warning"],
 ];
 
 export class Timeline {
@@ -35,9 +37,12 @@ export class Timeline {
   }
 
   view() {
-    return card("Timeline", null,
+    return card(
+      "Timeline",
+      null,
       this.#store.editable && this.#composer(),
-      loaded(this.#store.timeline, ({ timeline }) => this.#entries(timeline)));
+      loaded(this.#store.timeline, ({ timeline }) => this.#entries(timeline)),
+    );
   }
 
   #composer() {
@@ -53,23 +58,45 @@ export class Timeline {
       this.#phase = "";
     };
     const phases = (store.settings.data?.phases ?? []).map((name) => [name, titleOf(name)]);
-    return h("form.composer.stack.tight", { onsubmit: draft.submit(send) },
+    return h(
+      "form.composer.stack.tight",
+      { onsubmit: draft.submit(send) },
       h("textarea.input", {
         ...draft.input,
         rows: 2,
-        placeholder: isNote ? "Record a finding on the timeline" : "Tell everyone where things stand",
+        placeholder: isNote
+          ? "Record a finding on the timeline"
+          : "Tell everyone where things stand",
         "aria-label": isNote ? "Note" : "Update",
         "aria-keyshortcuts": "u",
         onkeydown: submitOnControlEnter,
       }),
       formError(draft.error),
-      h("div.row",
-        segments("Kind of entry", [["", "Update"], ["note", "Note"]], kind.text,
-          (value) => (kind.text = value)),
-        !isNote && select([["", "Keep the phase"], ...phases], this.#phase,
-          (phase) => (this.#phase = phase), { "aria-label": "New phase" }),
-        button(isNote ? "Add note" : "Post update",
-          { type: "submit", class: "primary", "aria-disabled": draft.busy })));
+      h(
+        "div.row",
+        segments(
+          "Kind of entry",
+          [
+            ["", "Update"],
+            ["note", "Note"],
+          ],
+          kind.text,
+          (value) => (kind.text = value),
+        ),
+        !isNote &&
+          select(
+            [["", "Keep the phase"], ...phases],
+            this.#phase,
+            (phase) => (this.#phase = phase),
+            { "aria-label": "New phase" },
+          ),
+        button(isNote ? "Add note" : "Post update", {
+          type: "submit",
+          class: "primary",
+          "aria-disabled": draft.busy,
+        }),
+      ),
+    );
   }
 
   /** @param {TimelineEntry[]} timeline */
@@ -80,13 +107,21 @@ export class Timeline {
     const recent = entries.slice(-this.#shown).reverse();
     const older = entries.length - recent.length;
     return [
-      h("ol.timeline", recent.flatMap((entry, index) => [
-        (index === 0 || date(recent[index - 1].at) !== date(entry.at)) &&
-          h("li.day", date(entry.at)),
-        this.#entry(entry, entries.length - index),
-      ])),
-      older > 0 && h("div.card-body", button(`Show older entries (${older})`,
-        { onclick: () => (this.#shown += ENTRIES_PER_STEP) })),
+      h(
+        "ol.timeline",
+        recent.flatMap((entry, index) => [
+          (index === 0 || date(recent[index - 1].at) !== date(entry.at)) &&
+            h("li.day", date(entry.at)),
+          this.#entry(entry, entries.length - index),
+        ]),
+      ),
+      older > 0 &&
+        h(
+          "div.card-body",
+          button(`Show older entries (${older})`, {
+            onclick: () => (this.#shown += ENTRIES_PER_STEP),
+          }),
+        ),
     ];
   }
 
@@ -96,13 +131,16 @@ export class Timeline {
    */
   #entry({ at, text, type }, key) {
     const [, name = "edit", tone = "neutral"] = MARKS.find(([kind]) => kind.test(type)) ?? [];
-    return h("li.entry", { key },
+    return h(
+      "li.entry",
+      { key },
       h("span.mark", { class: tone }, icon(name)),
       h("p.grow", prose(text)),
       button(h("time", { datetime: at }, clock(at)), {
         class: "quiet compact",
         title: `Show the incident as of ${dateTime(at)}`,
         onclick: () => this.#store.travel(at),
-      }));
+      }),
+    );
   }
 }

@@ -40,15 +40,25 @@ const formatOf = (plot) => (/** @type {unknown} */ value) =>
 /** @param {Plot} plot */
 function scalesOf(plot) {
   const { stacked, labels, series } = plot;
-  const top = Math.max(0, ...labels.map((_, index) => series.map(({ values }) => values[index] ?? 0)
-    .reduce((a, b) => (stacked ? a + b : Math.max(a, b)), 0)));
+  const top = Math.max(
+    0,
+    ...labels.map((_, index) =>
+      series
+        .map(({ values }) => values[index] ?? 0)
+        .reduce((a, b) => (stacked ? a + b : Math.max(a, b)), 0),
+    ),
+  );
   const step = DURATION_STEPS.find((each) => top / each <= 5) ?? Math.ceil(top / 432_000) * 86_400;
   const values = {
     stacked,
     beginAtZero: true,
     grid: { color: token("line"), drawBorder: false, drawTicks: false },
-    ticks: { padding: 8, maxRotation: 0, callback: formatOf(plot),
-      ...(plot.seconds ? { stepSize: step } : { precision: 0, maxTicksLimit: 6 }) },
+    ticks: {
+      padding: 8,
+      maxRotation: 0,
+      callback: formatOf(plot),
+      ...(plot.seconds ? { stepSize: step } : { precision: 0, maxTicksLimit: 6 }),
+    },
   };
   /** @param {string | number} index */
   const callback = (index) => {

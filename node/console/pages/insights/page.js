@@ -3,6 +3,7 @@
 import { request } from "../../api/client.js";
 import { Resource, resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
+import { titleOf } from "../../ui/format.js";
 import { banner, loaded, pageHead, select, stats } from "../../ui/widgets.js";
 import { loadSettings } from "../incident/labels.js";
 import { ModelCard } from "./model_card.js";
@@ -11,8 +12,12 @@ import { ModelCard } from "./model_card.js";
 
 const LIST_POLL_MS = 2000; // The list is cheap and has the back-fill progress.
 const RESULTS_EVERY_POLLS = 5; // A result costs a scan.
-const PERIODS = [["7", "Last 7 days"], ["30", "Last 30 days"], ["90", "Last 90 days"],
-  ["", "All time"]];
+const PERIODS = [
+  ["7", "Last 7 days"],
+  ["30", "Last 30 days"],
+  ["90", "Last 90 days"],
+  ["", "All time"],
+];
 
 /** @param {ModelResult | null | undefined} result Of the built-in model. */
 function totalsView(result) {
@@ -40,10 +45,12 @@ function labeler(signal) {
   void people.load();
   return (field, value) => {
     if (value === null || value === "") return "None";
+    if (field === "phase") return titleOf(`${value}`);
     if (field === "hour") return `${value}:00`;
-    const known = field === "severity"
-      ? settings.data?.severities.find(({ name }) => name === value)?.label
-      : people.data?.people.find(({ id }) => id === value)?.name;
+    const known =
+      field === "severity"
+        ? settings.data?.severities.find(({ name }) => name === value)?.label
+        : people.data?.people.find(({ id }) => id === value)?.name;
     return known ?? `${value}`;
   };
 }
@@ -61,7 +68,8 @@ export function insightsPage(signal) {
 
   /** @param {Model} model */
   function cardOf({ name, built_in }) {
-    const card = cards.get(name) ?? new ModelCard(signal, name, label, () => built_in ? { days } : {});
+    const card =
+      cards.get(name) ?? new ModelCard(signal, name, label, () => (built_in ? { days } : {}));
     cards.set(name, card);
     return card;
   }
@@ -84,14 +92,30 @@ export function insightsPage(signal) {
   }
 
   const view = () => [
-    pageHead("Insights", "Read models, computed from the events of all incidents.",
-      h("label.row.muted.small", "Incidents declared in", select(PERIODS, days, setPeriod))),
+    pageHead(
+      "Insights",
+      "Read models, computed from the events of all incidents.",
+      h(
+        "label.row",
+        h("span.muted.small", "Period of the totals"),
+        select(PERIODS, days, setPeriod),
+      ),
+    ),
     loaded(list, (models) => [
       totalsView(cards.get("stats")?.result.data),
-      h("div.card-grid", models.map((model) => cardOf(model).view(model))),
-      models.length === 1 && banner("neutral", "info", "Ask your own questions.",
-        "Declare read models in a file and run ", h("code", "muster apply"),
-        ". Each one appears here as a chart."),
+      h(
+        "div.card-grid",
+        models.map((model) => cardOf(model).view(model)),
+      ),
+      models.length === 1 &&
+        banner(
+          "neutral",
+          "info",
+          "Ask your own questions.",
+          "Declare read models in a file and run ",
+          h("code", "muster apply"),
+          ". Each one appears here as a chart.",
+        ),
     ]),
   ];
   return { title: "Insights", view };

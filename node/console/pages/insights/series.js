@@ -1,6 +1,6 @@
 // Turns a read model's rows, however they are grouped, into the series of a chart.
 
-import { duration, titleOf } from "../../ui/format.js";
+import { duration, shortDay, titleOf } from "../../ui/format.js";
 
 /** @import { ModelResult, Row } from "../../api/types.js" */
 /** @typedef {(field: string, value: Row[string]) => string} Labeler */
@@ -12,7 +12,7 @@ import { duration, titleOf } from "../../ui/format.js";
 
 const SERIES_MAX = 8; // The number of colors.
 const CATEGORIES_MAX = 12;
-const PERIODS_MAX = 366;
+const PERIODS_MAX = 365;
 const TIME_FIELDS = ["day", "week", "month", "hour"];
 const OTHER = "(other)"; // The last row of a truncated result.
 
@@ -24,8 +24,11 @@ const isAdditive = (column) => !/^(distinct|min|max|mean|median|p\d+)_/.test(col
 
 /** @param {string} column */
 export function columnTitle(column) {
-  return titleOf(column.replace(/_(acknowledge|resolve)$/, "_time_to_$1")
-    .replace("since_declared", "time_since_declared")).replace("follow ups", "follow-ups");
+  return titleOf(
+    column
+      .replace(/_(acknowledge|resolve)$/, "_time_to_$1")
+      .replace("since_declared", "time_since_declared"),
+  ).replace("follow ups", "follow-ups");
 }
 
 /**
@@ -75,7 +78,10 @@ function largest(rows, keyOf, measure, count) {
   for (const row of rows) {
     totals.set(keyOf(row), (totals.get(keyOf(row)) ?? 0) + Number(row[measure]));
   }
-  const top = [...totals].sort((a, b) => b[1] - a[1]).slice(0, count).map(([key]) => key);
+  const top = [...totals]
+    .sort((a, b) => b[1] - a[1])
+    .slice(0, count)
+    .map(([key]) => key);
   return [...totals.keys()].filter((key) => top.includes(key));
 }
 
@@ -103,7 +109,8 @@ export function plotOf(result, measure, label) {
   const keys = largest(rows, seriesOf, measure, SERIES_MAX).sort();
   const cells = new Map(rows.map((row) => [seriesOf(row) + pointOf(row), row[measure]]));
   const series = keys.map((key) => ({
-    name: others.map((field, index) => label(field, JSON.parse(key)[index])).join(" · ") ||
+    name:
+      others.map((field, index) => label(field, JSON.parse(key)[index])).join(" · ") ||
       columnTitle(measure),
     values: points.map((point) => /** @type {number | null} */ (cells.get(key + point) ?? null)),
   }));
@@ -112,9 +119,12 @@ export function plotOf(result, measure, label) {
     kind: timeField ? (stacked ? "columns" : "lines") : "bars",
     stacked,
     seconds: isSeconds(measure),
-    labels: points.map((point) => label(axis, point)),
+    labels: points.map((point) =>
+      axis === "day" || axis === "week" ? shortDay(point) : label(axis, point),
+    ),
     series,
-    omitted: rows.length < result.rows.length ||
+    omitted:
+      rows.length < result.rows.length ||
       rows.some((row) => !keys.includes(seriesOf(row)) || !points.includes(pointOf(row))),
   };
 }
