@@ -4,10 +4,10 @@
 #include <set>
 
 #include "node/admin/config_key.h"
+#include "slack/incident/alerts/rules.h"
 #include "slack/incident/fold/definition.h"
 #include "slack/incident/settings/store.h"
 #include "slack/incident/settings/value_reader.h"
-#include "slack/text/ascii.h"
 #include "slack/text/json_reader.h"
 
 namespace node {
@@ -23,6 +23,10 @@ struct NamedSection {
 constexpr NamedSection kNamedSections[] = {
     {"models", slack::incident::kModelKeyPrefix, slack::incident::kModelsMax},
     {"playbooks", slack::incident::kPlaybookKeyPrefix, slack::incident::kPlaybooksMax}};
+
+// The parts of the file that are one config key each.
+constexpr std::pair<std::string_view, std::string_view> kSingleSections[] = {
+    {"settings", slack::incident::kSettingsKey}, {"alerts", slack::incident::alerts::kRulesKey}};
 
 crdt::Result<void> plan_key(const std::string& key, const std::string& path,
                             const nlohmann::json& value, const StoredSettings& stored,
@@ -69,24 +73,46 @@ crdt::Result<void> plan_section(const NamedSection& section, const nlohmann::jso
                      ", and the limit is " + std::to_string(section.count_max));
 }
 
+// The value that a config key has once the plan is applied.
+nlohmann::json value_after(const ApplyPlan& plan, const StoredSettings& stored,
+                           const std::string& key) {
+  const auto change = std::ranges::find(plan.changes, key, &PlannedChange::key);
+  if (change != plan.changes.end()) return change->after;
+  const auto current = stored.find(key);
+  return current == stored.end() ? nlohmann::json() : current->second.value;
+}
+
+void warn_unless_severity(const slack::incident::Settings& settings, const std::string& path,
+                          const std::string& value, ApplyPlan& plan) {
+  if (value.empty() || slack::incident::alerts::find_severity(settings, value) != nullptr) return;
+  plan.warnings.push_back(path + ": \"" + value + "\" is not a configured severity");
+}
+
 // Old incidents can have a severity that is no longer configured, so this is not an error.
-void warn_of_unknown_severities(const nlohmann::json& file, const StoredSettings& stored,
-                                ApplyPlan& plan) {
-  namespace incident = slack::incident;
-  const auto current = stored.find(std::string(incident::kSettingsKey));
-  const auto settings = incident::parse_settings(slack::json_text(
-      file.value("settings", current == stored.end() ? nlohmann::json() : current->second.value)));
+void warn_of_unknown_severities(const nlohmann::json& file,
+                                const slack::incident::Settings& settings, ApplyPlan& plan) {
   for (const auto& item : slack::child(file, "models").items()) {
-    auto model = incident::parse_model(item.key(), slack::json_text(item.value()));
-    if (!model || !settings) continue;
-    for (const std::string& value : model->filter[incident::Dimension::kSeverity]) {
-      const auto is_named = [&](const incident::Severity& severity) {
-        return severity.name == value || slack::to_lower(severity.label) == value;
-      };
-      if (value.empty() || std::ranges::any_of(settings->severities, is_named)) continue;
-      plan.warnings.push_back("$.models." + item.key() + ".filter.severity: \"" + value +
-                              "\" is not a configured severity");
+    auto model = slack::incident::parse_model(item.key(), slack::json_text(item.value()));
+    if (!model) continue;
+    for (const std::string& value : model->filter[slack::incident::Dimension::kSeverity]) {
+      warn_unless_severity(settings, "$.models." + item.key() + ".filter.severity", value, plan);
     }
+  }
+}
+
+// An alert opens its incident even if the rule's severity or playbook does not exist.
+void warn_of_alert_rules(const StoredSettings& stored, const slack::incident::Settings& settings,
+                         ApplyPlan& plan) {
+  namespace incident = slack::incident;
+  const auto rules = incident::alerts::parse_rules(
+      slack::json_text(value_after(plan, stored, std::string(incident::alerts::kRulesKey))));
+  for (std::size_t i = 0; rules && i < rules->rules.size(); ++i) {
+    const incident::alerts::Rule& rule = rules->rules[i];
+    const std::string path = "$.alerts.rules[" + std::to_string(i) + ']';
+    warn_unless_severity(settings, path + ".severity", rule.severity, plan);
+    const std::string key = std::string(incident::kPlaybookKeyPrefix) + rule.playbook;
+    if (rule.playbook.empty() || !value_after(plan, stored, key).is_null()) continue;
+    plan.warnings.push_back(path + ".playbook: there is no playbook \"" + rule.playbook + '"');
   }
 }
 
@@ -116,7 +142,7 @@ crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file, const StoredSetti
   if (root["version"].present() && file["version"] != 1) {
     root["version"].fail("this release reads version 1");
   }
-  root.expect_keys({"models", "playbooks", "settings", "version"});
+  root.expect_keys({"alerts", "models", "playbooks", "settings", "version"});
   if (error) return *error;
   ApplyPlan plan;
   for (const NamedSection& section : kNamedSections) {
@@ -126,12 +152,18 @@ crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file, const StoredSetti
       return planned.error();
     }
   }
-  if (const nlohmann::json* settings = slack::member(file, "settings")) {
-    const auto planned =
-        plan_key(std::string(slack::incident::kSettingsKey), "$.settings", *settings, stored, plan);
+  for (const auto& [name, key] : kSingleSections) {
+    const nlohmann::json* value = slack::member(file, name);
+    if (value == nullptr) continue;
+    const auto planned = plan_key(std::string(key), "$." + std::string(name), *value, stored, plan);
     if (!planned) return planned.error();
   }
-  warn_of_unknown_severities(file, stored, plan);
+  const auto settings = slack::incident::parse_settings(
+      slack::json_text(value_after(plan, stored, std::string(slack::incident::kSettingsKey))));
+  if (settings) {
+    warn_of_unknown_severities(file, *settings, plan);
+    warn_of_alert_rules(stored, *settings, plan);
+  }
   return plan;
 }
 

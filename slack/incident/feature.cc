@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "slack/incident/alerts/feature.h"
 #include "slack/incident/api/feature.h"
 #include "slack/incident/board/feature.h"
 #include "slack/incident/front/commands.h"
@@ -113,6 +114,7 @@ void add_features(Features& features) {
   auto models = std::make_unique<ModelFeature>();
   shared->models = &models->models();
   features.push_back(std::move(models));
+  features.push_back(alerts::make_alert_feature());
 }
 
 std::unique_ptr<Feature> make_feature() {

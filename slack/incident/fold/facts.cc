@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/incident/model/alert_source.h"
+
 namespace slack::incident {
 namespace {
 
@@ -37,6 +39,7 @@ std::string_view fact_value(const Event& event) {
 // Whether the event shows that a person has taken up the incident.
 bool acknowledges(const Activity& activity, const Event& event) {
   using enum EventType;
+  if (is_alert_source(activity.actor)) return false;
   if (event.type == kLeadChanged || event.type == kRoleChanged) return !event.after.empty();
   if (event.type == kTaskAssigned) {
     return std::ranges::count(activity.events, kPlaybookApplied, &Event::type) == 0;

@@ -8,6 +8,7 @@
 #include "crdt/types/handled_set.h"
 #include "crdt/types/mv_register.h"
 #include "slack/incident/grammar/command.h"
+#include "slack/incident/model/alert_source.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
 
@@ -23,6 +24,8 @@ constexpr std::array<std::string_view, 15> kFieldNames{
 bool is_echo(const crdt::Document& document, crdt::Document::Siblings siblings,
              const crdt::Leaf& leaf) {
   if (crdt::planted(crdt::Bug::kEchoShown)) return false;
+  // A peer can repeat an alert's declaration after the marks below have expired.
+  if (leaf.path == "i/declared" && is_alert_source(leaf.stamp.author)) return true;
   const auto alive = std::ranges::count_if(
       siblings, [&](const crdt::Leaf& other) { return other.stamp.request == leaf.stamp.request; });
   return static_cast<std::size_t>(alive) < crdt::handled_marks(document, leaf.stamp.request).size();

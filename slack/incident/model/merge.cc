@@ -1,6 +1,7 @@
 #include "slack/incident/model/merge.h"
 
 #include "crdt/document/path.h"
+#include "slack/incident/model/alert_source.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/tasks.h"
 
@@ -14,13 +15,19 @@ bool is_merged_path(std::string_view path) {
          (path.starts_with("i/") && path != kWantedPath && path != kChannelNamePath);
 }
 
+// The later value wins, except that an incident of alerts begins with its first declaration.
+bool replaces_in_merge(const crdt::Leaf& leaf, const crdt::Leaf& held) {
+  const bool by_alert = is_alert_source(leaf.stamp.author) && leaf.path == "i/declared";
+  return by_alert ? held.value == kOn && leaf.rank < held.rank : leaf.rank > held.rank;
+}
+
 void copy_fields(const crdt::Document& source, crdt::Edit& edit) {
   const crdt::Document& target = edit.document();
   for (const auto& [name, leaves] : source.groups()) {
     for (const crdt::Leaf& leaf : leaves) {
       if (!is_merged_path(leaf.path) || &leaf != read_field(source, leaf.path).shown) continue;
       const crdt::Leaf* held = target.winner(leaf.path);
-      if (held != nullptr && held->rank >= leaf.rank) continue;
+      if (held != nullptr && !replaces_in_merge(leaf, *held)) continue;
       edit.write_ranked(leaf.path, leaf.value, leaf.rank, leaf.stamp);
     }
   }

@@ -27,7 +27,7 @@ class DeedWriter {
     if (event.type >= EventType::kDeclared && event.type <= EventType::kReopened) {
       return incident_phrase(event);
     }
-    return other_phrase(event);
+    return event.type >= EventType::kAlertFired ? alert_phrase(event) : other_phrase(event);
   }
 
  private:
@@ -141,6 +141,24 @@ class DeedWriter {
     });
     return "ran the " + escaped(event.subject, kRoleCharsMax) + " playbook" +
            (tasks == 0 ? "" : " (" + count_of(static_cast<std::size_t>(tasks), "task") + ')');
+  }
+
+  // The first line of an alert's text is its name.
+  std::string alert_phrase(const Event& event) const {
+    constexpr std::size_t kDetailCharsMax = 2100;  // What a sentence has left after the name.
+    if (event.type == EventType::kAlertsCapped) return "reported " + excerpt(event.after);
+    const std::size_t name_end = event.after.find('\n');
+    const std::string name = "“" + shorten(event.after.substr(0, name_end), 150, 200) + "”";
+    if (event.type == EventType::kAlertResolved) {
+      return "reported " + (event.after.empty() ? "an alert" : name) + " as resolved";
+    }
+    if (name_end == std::string::npos) return "reported " + name + " as firing";
+    std::string details;
+    for (const char c : event.after.substr(name_end + 1)) {
+      c == '\n' ? details.append(" · ") : details.append(1, c);
+    }
+    const std::size_t chars_max = std::max(kDetailCharsMax, narrator_.note_chars_max);
+    return "reported " + name + " as firing: " + shorten(details, chars_max, chars_max);
   }
 
   std::string other_phrase(const Event& event) {

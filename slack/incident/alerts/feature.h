@@ -1,0 +1,12 @@
+// The feature that receives alerts over HTTP. See docs/alerts.md.
+#pragma once
+
+#include <memory>
+
+#include "slack/feature/feature.h"
+
+namespace slack::incident::alerts {
+
+[[nodiscard]] std::unique_ptr<Feature> make_alert_feature();
+
+}  // namespace slack::incident::alerts

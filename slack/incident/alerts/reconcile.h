@@ -1,0 +1,20 @@
+// Repairs what peers did without knowing of each other. Both functions write nothing if there is
+// nothing to repair, so any peer may run them at any time.
+#pragma once
+
+#include <string>
+
+#include "slack/feature/context.h"
+#include "slack/incident/model/channel_key.h"
+#include "slack/incident/settings/settings.h"
+
+namespace slack::incident::alerts {
+
+// Merges duplicate episodes, and notes resolutions that arrived apart from their firing.
+void reconcile_group(FeatureContext& context, const Settings& settings, const std::string& key);
+
+// Copies later changes of a merged incident, points its channel at the remaining incident, and
+// extends a `forget` to the incidents that were merged into this one.
+void follow_merges(FeatureContext& context, const ChannelId& id);
+
+}  // namespace slack::incident::alerts
