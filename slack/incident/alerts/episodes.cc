@@ -24,7 +24,7 @@ bool closure_extends_to(const Episode& episode, const Episode& other) {
 bool covers(const Episode& episode, const FiringId& id, bool accepts_late) {
   const auto listed = episode.firings.find(id);
   if (!episode.closed_at) return listed != episode.firings.end();
-  const bool began_before = id.start <= *episode.closed_at;
+  const bool began_before = id.start < *episode.closed_at;
   // The second condition does not depend on the sender's clock.
   if (listed != episode.firings.end()) {
     return began_before || listed->second.recorded_at <= *episode.closed_at;

@@ -19,30 +19,15 @@ using std::chrono::milliseconds;
 constexpr std::size_t kPayloadAlertsMax = 10'000;  // More than fit in a body of 1 MiB.
 constexpr std::int64_t kTruncatedMax = 1'000'000'000;
 
-// Parses "Z", "+02:00" or "+0200".
-std::optional<std::chrono::seconds> parse_zone_offset(std::string zone) {
-  if (zone == "z") return std::chrono::seconds(0);
-  if (!zone.starts_with('+') && !zone.starts_with('-')) return std::nullopt;
-  if (zone.size() == 5) zone.insert(3, ":");
-  const auto offset = parse_clock(zone.substr(1));
-  return offset && zone.front() == '-' ? -*offset : offset;
-}
-
-// Parses RFC 3339, to the millisecond.
+// Keeps the milliseconds, which tell whether an alert began before or after a resolution.
 std::optional<crdt::WallTime> parse_alert_time(const std::string& raw) {
-  const std::string text = to_lower(trim(raw));
-  if (text.size() < 20 || (text[10] != 't' && text[10] != ' ')) return std::nullopt;
-  const bool has_fraction = text[19] == '.';
-  const std::size_t zone = has_fraction ? text.find_first_not_of("0123456789", 20) : 19;
-  if (zone == std::string::npos) return std::nullopt;
-  const std::string fraction = (has_fraction ? text.substr(20, zone - 20) : "") + "000";
-  const auto day = parse_date(text.substr(0, 10));
-  const auto clock = parse_clock(text.substr(11, 8));
-  const auto offset = parse_zone_offset(text.substr(zone));
-  if (!day || !clock || !offset) return std::nullopt;
-  const crdt::WallTime time(day->time_since_epoch() + *clock - *offset +
-                            milliseconds(crdt::number_in<int>(fraction.substr(0, 3)).value_or(0)));
-  return std::max(time, crdt::WallTime{});
+  const std::string_view text = trim(raw);
+  const auto time = parse_rfc3339(text);
+  if (!time) return std::nullopt;
+  std::string_view fraction = text.substr(std::min(text.find('.'), text.size() - 1) + 1);
+  fraction = fraction.substr(0, fraction.find_first_not_of("0123456789"));
+  const auto millis = crdt::number_in<int>(std::string(fraction).append("000").substr(0, 3));
+  return std::max<crdt::WallTime>(*time + milliseconds(millis.value_or(0)), crdt::WallTime{});
 }
 
 std::string scalar_text(const nlohmann::json& value) {

@@ -44,7 +44,7 @@ Recorder::Recorder(FeatureContext& context, const Settings& settings, std::strin
       settings_(settings),
       actor_(std::move(actor)),
       group_(std::move(group)),
-      now_(context.slack_time()) {}
+      now_(std::chrono::floor<std::chrono::seconds>(context.slack_time())) {}
 
 Episode& Recorder::open(crdt::WallTime start, const Opening& opening) {
   ChannelId id;
@@ -56,7 +56,7 @@ Episode& Recorder::open(crdt::WallTime start, const Opening& opening) {
     const auto known = std::ranges::find_if(
         group_.episodes, [&](const Episode& one) { return one.slots.contains(id.channel); });
     if (known == group_.episodes.end()) break;
-    if (start <= known->closed_at.value_or(start)) return *known;
+    if (!known->closed_at || start < *known->closed_at) return *known;
   }
   const auto stored = load_episode(context_, id);
   failed_ |= !stored;

@@ -75,7 +75,7 @@ class Recorder {
   const Settings& settings_;
   std::string actor_;
   Group group_;
-  crdt::WallTime now_;
+  crdt::WallTime now_;  // In whole seconds, like the times of the changes that people make.
   std::vector<std::pair<std::string, std::string>> marks_;  // Paths and values to store.
   std::map<ChannelId, History> histories_;
   std::optional<ChannelId> opened_;
