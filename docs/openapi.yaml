@@ -1,1 +1,931 @@
 openapi: 3.1.0
+info:
+  title: Muster API
+  version: '1'
+  description: >-
+    Every peer serves this API on its admin listener. All text is plain text. Responses may gain
+    members. `x-roles` lists the roles that may use an operation.
+  license: {name: Apache-2.0, identifier: Apache-2.0}
+servers:
+  - url: /api/v1
+security:
+  - token: []
+  - session: []
+
+paths:
+  /incidents:
+    get:
+      operationId: listIncidents
+      summary: List and search incidents
+      description: >-
+        Open incidents come first. Within each group, the newest comes first.
+      x-roles: [reader, responder, operator]
+      parameters:
+        - name: q
+          in: query
+          description: Words that must all occur in the title, id, channel or latest update.
+          schema: {type: string}
+        - {name: state, in: query, schema: {enum: [open, resolved, undeclared, all], default: all}}
+        - {name: severity, in: query, schema: {type: string}}
+        - {name: phase, in: query, schema: {$ref: '#/components/schemas/Phase'}}
+        - {name: lead, in: query, schema: {$ref: '#/components/schemas/PersonId'}}
+        - {name: participant, in: query, schema: {$ref: '#/components/schemas/PersonId'}}
+        - name: since
+          in: query
+          description: Started at this RFC 3339 time or date, or later.
+          schema: {type: string}
+        - name: until
+          in: query
+          description: Started before this time or date.
+          schema: {type: string}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - name: after
+          in: query
+          description: The `next` of the previous page.
+          schema: {type: string}
+      responses:
+        '200':
+          description: One page.
+          content: {application/json: {schema: {$ref: '#/components/schemas/IncidentPage'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    post:
+      operationId: declareIncident
+      summary: Declare an incident
+      description: >-
+        The incident exists at once. Its channel is created when Slack can be reached.
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewIncident'}}}
+      responses:
+        '201': {$ref: '#/components/responses/Result'}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /incidents/{workspace}/{key}:
+    parameters:
+      - $ref: '#/components/parameters/Workspace'
+      - $ref: '#/components/parameters/Key'
+    get:
+      operationId: getIncident
+      summary: Read an incident
+      x-roles: [reader, responder, operator]
+      parameters:
+        - name: at
+          in: query
+          description: Show the incident as it was at this RFC 3339 time.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The incident, or the one into which it was merged.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Incident'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    patch:
+      operationId: changeIncident
+      summary: Change, resolve or reopen an incident
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/IncidentChange'}}}
+      responses:
+        '200': {$ref: '#/components/responses/Result'}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /incidents/{workspace}/{key}/updates:
+    parameters:
+      - $ref: '#/components/parameters/Workspace'
+      - $ref: '#/components/parameters/Key'
+    post:
+      operationId: postUpdate
+      summary: Post a status update
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewUpdate'}}}
+      responses:
+        '201': {$ref: '#/components/responses/Result'}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /incidents/{workspace}/{key}/tasks:
+    parameters:
+      - $ref: '#/components/parameters/Workspace'
+      - $ref: '#/components/parameters/Key'
+    get:
+      operationId: listTasks
+      summary: List the tasks, including removed ones
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: The tasks.
+          content: {application/json: {schema: {$ref: '#/components/schemas/TaskList'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    post:
+      operationId: addTask
+      summary: Add a task
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewTask'}}}
+      responses:
+        '201': {$ref: '#/components/responses/Result'}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /incidents/{workspace}/{key}/tasks/{task}:
+    parameters:
+      - $ref: '#/components/parameters/Workspace'
+      - $ref: '#/components/parameters/Key'
+      - name: task
+        in: path
+        required: true
+        description: The task's id or number.
+        schema: {type: string}
+    patch:
+      operationId: changeTask
+      summary: Change or restore a task
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/TaskChange'}}}
+      responses:
+        '200': {$ref: '#/components/responses/Result'}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: removeTask
+      summary: Remove a task
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      responses:
+        '200': {$ref: '#/components/responses/Result'}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /incidents/{workspace}/{key}/timeline:
+    parameters:
+      - $ref: '#/components/parameters/Workspace'
+      - $ref: '#/components/parameters/Key'
+    get:
+      operationId: getTimeline
+      summary: Read the timeline
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: The entries, oldest first.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Timeline'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    post:
+      operationId: addNote
+      summary: Add a note
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewNote'}}}
+      responses:
+        '201': {$ref: '#/components/responses/Result'}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /incidents/{workspace}/{key}/conflicts:
+    parameters:
+      - $ref: '#/components/parameters/Workspace'
+      - $ref: '#/components/parameters/Key'
+    post:
+      operationId: settleConflict
+      summary: Choose one of several concurrent values
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Choice'}}}
+      responses:
+        '200': {$ref: '#/components/responses/Result'}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /incidents/{workspace}/{key}/commands:
+    parameters:
+      - $ref: '#/components/parameters/Workspace'
+      - $ref: '#/components/parameters/Key'
+    post:
+      operationId: runCommand
+      summary: Run what a user could type after /ir
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/Command'}}}
+      responses:
+        '200':
+          description: The reply.
+          content: {application/json: {schema: {$ref: '#/components/schemas/CommandReply'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /incidents/{workspace}/{key}/postmortem:
+    parameters:
+      - $ref: '#/components/parameters/Workspace'
+      - $ref: '#/components/parameters/Key'
+    get:
+      operationId: getPostmortem
+      summary: Export the postmortem
+      x-roles: [reader, responder, operator]
+      parameters:
+        - {name: format, in: query, schema: {enum: [md, json], default: md}}
+      responses:
+        '200':
+          description: The file that `/ir export` sends.
+          content:
+            text/markdown: {schema: {type: string}}
+            application/json: {schema: {type: object, required: [version, incident, tasks, events]}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /changes:
+    get:
+      operationId: waitForChange
+      summary: Wait for a change
+      description: >-
+        Answers as soon as the version differs, or after 25 seconds.
+      x-roles: [reader, responder, operator]
+      parameters:
+        - name: version
+          in: query
+          description: The `version` of the incident or of the list.
+          schema: {type: string}
+        - name: incident
+          in: query
+          description: An incident's id. Without it, the request waits for the list.
+          schema: {type: string}
+      responses:
+        '200':
+          description: The current version.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Version'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /settings:
+    get:
+      operationId: getSettings
+      summary: List statuses, severities, phases and playbooks
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: The settings.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Settings'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /people:
+    get:
+      operationId: listPeople
+      summary: Find Slack users who have taken part in incidents
+      x-roles: [reader, responder, operator]
+      parameters:
+        - {name: q, in: query, schema: {type: string}}
+      responses:
+        '200':
+          description: Up to 50 users.
+          content: {application/json: {schema: {$ref: '#/components/schemas/People'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /alerts/alertmanager:
+    post:
+      operationId: deliverAlertmanager
+      summary: Deliver an Alertmanager notification
+      x-roles: [alerts, operator]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/AlertGroup'}}}
+      responses:
+        '200':
+          description: What the delivery led to.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AlertResult'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /alerts/grafana:
+    post:
+      operationId: deliverGrafana
+      summary: Deliver a Grafana notification
+      x-roles: [alerts, operator]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/AlertGroup'}}}
+      responses:
+        '200':
+          description: What the delivery led to.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AlertResult'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    put:
+      operationId: putGrafana
+      summary: The same as POST
+      x-roles: [alerts, operator]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/AlertGroup'}}}
+      responses:
+        '200':
+          description: What the delivery led to.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AlertResult'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /session:
+    post:
+      operationId: signIn
+      summary: Sign in and set the session cookie
+      security: []
+      parameters:
+        - {name: X-Muster-CSRF, in: header, required: true, schema: {type: string}}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/SignIn'}}}
+      responses:
+        '200':
+          description: The new session.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    get:
+      operationId: getSession
+      summary: Show the caller and the peer's state
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: The session.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Session'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: signOut
+      summary: Sign out
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: The session has ended.
+          content:
+            application/json: {schema: {type: object}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /sign-ins:
+    get:
+      operationId: listSignIns
+      summary: List who is signed in
+      x-roles: [operator]
+      parameters:
+        - {name: after, in: query, schema: {type: string}}
+      responses:
+        '200':
+          description: One page.
+          content: {application/json: {schema: {$ref: '#/components/schemas/SignIns'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /sign-ins/{subject}:
+    delete:
+      operationId: revokeSignIns
+      summary: End all sessions and links of a user or a token
+      x-roles: [operator]
+      parameters:
+        - {name: subject, in: path, required: true, schema: {type: string}, example: user-U012AB3CD}
+        - name: wait
+          in: query
+          description: `local`, `all` or a number of peers.
+          schema: {type: string}
+        - {name: timeout, in: query, schema: {type: string}}
+      responses:
+        '200':
+          description: They have ended.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Revocation'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /cluster:
+    get:
+      operationId: getCluster
+      summary: Read this peer's status and health findings
+      x-roles: [reader, operator]
+      responses:
+        '200':
+          description: The view of this peer.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Cluster'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /models:
+    get:
+      operationId: listModels
+      summary: List the read models
+      x-roles: [reader, operator]
+      responses:
+        '200':
+          description: The models.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Models'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /models/{name}:
+    get:
+      operationId: getModel
+      summary: Read a model's result
+      x-roles: [reader, operator]
+      parameters:
+        - {name: name, in: path, required: true, schema: {type: string}}
+        - {name: format, in: query, schema: {enum: [json, csv]}}
+        - name: days
+          in: query
+          description: For the model `stats`.
+          schema: {type: integer, minimum: 1}
+      responses:
+        '200':
+          description: The result.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/ModelResult'}}
+            text/csv: {schema: {type: string}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /personas:
+    get:
+      operationId: listPersonas
+      summary: List users and their pairs
+      x-roles: [reader, operator]
+      parameters:
+        - {name: team, in: query, schema: {type: string}}
+        - {name: user, in: query, schema: {type: string}}
+        - {name: after, in: query, schema: {type: string}}
+      responses:
+        '200':
+          description: One page.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Personas'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /personas/picture:
+    get:
+      operationId: getPicture
+      summary: Read a stored picture
+      x-roles: [reader, operator]
+      parameters:
+        - {name: hash, in: query, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: The picture.
+          content:
+            image/*: {}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /webhooks:
+    get:
+      operationId: listWebhooks
+      summary: Show the state of outgoing webhooks
+      x-roles: [reader, operator]
+      responses:
+        '200':
+          description: One entry per endpoint.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Webhooks'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /openapi.yaml:
+    get:
+      operationId: getOpenApi
+      summary: Read this document
+      security: []
+      responses:
+        '200':
+          description: This document.
+          content:
+            application/yaml: {schema: {type: string}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+
+components:
+  securitySchemes:
+    token: {type: http, scheme: bearer}
+    session:
+      description: A request other than GET also needs the header X-Muster-CSRF.
+      type: apiKey
+      in: cookie
+      name: muster_session
+  parameters:
+    Workspace: {name: workspace, in: path, required: true, schema: {type: string}}
+    Key: {name: key, in: path, required: true, schema: {type: string}}
+    IdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      description: Repeating the request with this key, on any peer, changes nothing more.
+      schema: {type: string, maxLength: 255}
+  responses:
+    Error:
+      description: Nothing was changed.
+      content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+    Result:
+      description: The incident after the request.
+      headers:
+        Idempotent-Replayed:
+          description: Present if an earlier request with this key made the change.
+          schema: {const: 'true'}
+      content: {application/json: {schema: {$ref: '#/components/schemas/Result'}}}
+  schemas:
+    Phase: {enum: [investigating, identified, monitoring, resolved]}
+    PersonId:
+      description: '`me`, a Slack user id, or `@` and the name of a token.'
+      type: string
+    Error:
+      type: object
+      required: [error]
+      properties:
+        error: {type: string}
+    Person:
+      type: object
+      required: [id, name]
+      properties:
+        id: {$ref: '#/components/schemas/PersonId'}
+        name: {type: string}
+    Severity:
+      type: object
+      required: [name, label]
+      properties:
+        name: {type: string}
+        label: {type: string}
+    Channel:
+      type: object
+      required: [id, name]
+      properties:
+        id: {type: string}
+        name: {type: [string, 'null']}
+    IncidentSummary:
+      type: object
+      required: [id, title, state, phase, severity, lead, private, channel, started_at, resolved_at,
+                 updated_at, open_tasks, total_tasks, conflict_count]
+      properties:
+        id:
+          description: The workspace, a slash and the key. It never changes.
+          type: string
+        title: {type: string}
+        state: {enum: [open, resolved, undeclared]}
+        phase: {oneOf: [{$ref: '#/components/schemas/Phase'}, {type: 'null'}]}
+        severity: {oneOf: [{$ref: '#/components/schemas/Severity'}, {type: 'null'}]}
+        lead: {oneOf: [{$ref: '#/components/schemas/Person'}, {type: 'null'}]}
+        private:
+          description: Also true while Slack has not said whether the channel is public.
+          type: boolean
+        channel:
+          description: Null until Slack has created it.
+          oneOf: [{$ref: '#/components/schemas/Channel'}, {type: 'null'}]
+        started_at: {type: string, format: date-time}
+        resolved_at: {type: [string, 'null'], format: date-time}
+        updated_at: {type: string, format: date-time}
+        open_tasks: {type: integer}
+        total_tasks: {type: integer}
+        conflict_count: {type: integer}
+    IncidentPage:
+      type: object
+      required: [incidents, next, partial, version]
+      properties:
+        incidents: {type: array, items: {$ref: '#/components/schemas/IncidentSummary'}}
+        next: {type: [string, 'null']}
+        partial:
+          description: The peer is still building its index.
+          type: boolean
+        version: {type: string}
+    Incident:
+      allOf: [{$ref: '#/components/schemas/IncidentSummary'}]
+      type: object
+      required: [version, at, declared_by, channel_error, latest_update, roles, participants,
+                 versions, tasks, conflicts]
+      properties:
+        version: {type: string}
+        at: {type: [string, 'null'], format: date-time}
+        declared_by: {oneOf: [{$ref: '#/components/schemas/Person'}, {type: 'null'}]}
+        channel_error:
+          description: Why Slack refused to create the channel.
+          type: [string, 'null']
+        latest_update: {oneOf: [{$ref: '#/components/schemas/Update'}, {type: 'null'}]}
+        roles: {type: array, items: {$ref: '#/components/schemas/Role'}}
+        participants: {type: array, items: {$ref: '#/components/schemas/Person'}}
+        versions: {$ref: '#/components/schemas/IncidentVersions'}
+        tasks: {type: array, items: {$ref: '#/components/schemas/Task'}}
+        conflicts: {type: array, items: {$ref: '#/components/schemas/Conflict'}}
+    Update:
+      type: object
+      required: [text, by, at]
+      properties:
+        text: {type: string}
+        by: {oneOf: [{$ref: '#/components/schemas/Person'}, {type: 'null'}]}
+        at: {type: string, format: date-time}
+    Role:
+      type: object
+      required: [name, person]
+      properties:
+        name: {type: string}
+        person: {$ref: '#/components/schemas/Person'}
+    IncidentVersions:
+      description: In a request, a field that no longer has this version makes it fail with 409.
+      type: object
+      properties:
+        title: {type: string}
+        severity: {type: string}
+        lead: {type: string}
+        phase: {type: string}
+    TaskVersions:
+      type: object
+      properties:
+        text: {type: string}
+        status: {type: string}
+    Task:
+      type: object
+      required: [id, number, text, status, finished, removed, assignees, created_at, versions]
+      properties:
+        id: {type: string}
+        number: {type: string}
+        text: {type: string}
+        status: {type: string}
+        finished: {type: boolean}
+        removed: {type: boolean}
+        assignees: {type: array, items: {$ref: '#/components/schemas/Person'}}
+        created_at: {type: string, format: date-time}
+        versions: {$ref: '#/components/schemas/TaskVersions'}
+    TaskList:
+      type: object
+      required: [tasks]
+      properties:
+        tasks: {type: array, items: {$ref: '#/components/schemas/Task'}}
+    Conflict:
+      type: object
+      required: [field, label, task, version, values]
+      properties:
+        field: {type: string}
+        label: {type: string}
+        task: {type: [string, 'null']}
+        version: {type: string}
+        values: {type: array, items: {$ref: '#/components/schemas/ConflictValue'}}
+    ConflictValue:
+      type: object
+      required: [choice, text, by, at, shown]
+      properties:
+        choice: {type: string}
+        text: {type: string}
+        by: {oneOf: [{$ref: '#/components/schemas/Person'}, {type: 'null'}]}
+        at: {type: string, format: date-time}
+        shown: {type: boolean}
+    Timeline:
+      type: object
+      required: [timeline]
+      properties:
+        timeline: {type: array, items: {$ref: '#/components/schemas/TimelineEntry'}}
+    TimelineEntry:
+      type: object
+      required: [at, text, type, actor]
+      properties:
+        at: {type: string, format: date-time}
+        text: {type: string}
+        type:
+          description: The type of the first event, such as task.added.
+          type: string
+        actor: {oneOf: [{$ref: '#/components/schemas/Person'}, {type: 'null'}]}
+    Result:
+      type: object
+      required: [incident, task, changed, remarks]
+      properties:
+        incident: {$ref: '#/components/schemas/Incident'}
+        task: {oneOf: [{$ref: '#/components/schemas/Task'}, {type: 'null'}]}
+        changed: {type: boolean}
+        remarks: {type: array, items: {type: string}}
+    NewIncident:
+      type: object
+      required: [title]
+      properties:
+        title: {type: string, minLength: 1, maxLength: 150}
+        severity: {type: string}
+        lead: {$ref: '#/components/schemas/PersonId'}
+        private: {type: boolean}
+        workspace:
+          description: The id of the workspace for the channel, if there are several.
+          type: string
+    IncidentChange:
+      type: object
+      properties:
+        title: {type: string, minLength: 1, maxLength: 150}
+        severity: {type: string}
+        lead: {oneOf: [{$ref: '#/components/schemas/PersonId'}, {type: 'null'}]}
+        phase: {$ref: '#/components/schemas/Phase'}
+        roles: {type: object, additionalProperties: {type: [string, 'null']}}
+        versions: {$ref: '#/components/schemas/IncidentVersions'}
+    NewUpdate:
+      type: object
+      required: [text]
+      properties:
+        text: {type: string, minLength: 1, maxLength: 3000}
+        phase: {$ref: '#/components/schemas/Phase'}
+    NewTask:
+      type: object
+      required: [text]
+      properties:
+        text: {type: string, minLength: 1, maxLength: 3000}
+        assignees: {type: array, items: {$ref: '#/components/schemas/PersonId'}}
+        status: {type: string}
+    TaskChange:
+      type: object
+      properties:
+        text: {type: string, minLength: 1, maxLength: 3000}
+        status: {type: string}
+        assign: {type: array, items: {$ref: '#/components/schemas/PersonId'}}
+        unassign: {type: array, items: {$ref: '#/components/schemas/PersonId'}}
+        removed: {type: boolean}
+        versions: {$ref: '#/components/schemas/TaskVersions'}
+    NewNote:
+      type: object
+      required: [text]
+      properties:
+        text: {type: string, minLength: 1, maxLength: 3000}
+        task: {type: string}
+    Choice:
+      type: object
+      required: [field, choice]
+      properties:
+        field: {type: string}
+        choice: {type: string}
+        version: {type: string}
+    Command:
+      type: object
+      required: [text]
+      properties:
+        text: {type: string}
+    CommandReply:
+      type: object
+      required: [reply, changed]
+      properties:
+        reply: {type: string}
+        changed: {type: boolean}
+    Version:
+      type: object
+      required: [version]
+      properties:
+        version: {type: string}
+    Settings:
+      type: object
+      required: [statuses, severities, phases, playbooks]
+      properties:
+        statuses: {type: array, items: {$ref: '#/components/schemas/Status'}}
+        severities: {type: array, items: {$ref: '#/components/schemas/Severity'}}
+        phases: {type: array, items: {$ref: '#/components/schemas/Phase'}}
+        playbooks: {type: array, items: {type: string}}
+    Status:
+      type: object
+      required: [name, finished]
+      properties:
+        name: {type: string}
+        finished: {type: boolean}
+    People:
+      type: object
+      required: [people]
+      properties:
+        people: {type: array, items: {$ref: '#/components/schemas/Person'}}
+    AlertGroup:
+      description: The webhook body of Alertmanager or Grafana.
+      type: object
+      required: [groupKey, alerts]
+      properties:
+        groupKey: {type: string}
+        alerts: {type: array, items: {type: object}}
+    AlertResult:
+      type: object
+      required: [action, incident]
+      properties:
+        action: {type: string}
+        incident: {type: [string, 'null']}
+    SignIn:
+      description: Exactly one of the two.
+      type: object
+      properties:
+        token: {type: string}
+        link: {type: string}
+    Session:
+      type: object
+      required: [user, peer]
+      properties:
+        user: {$ref: '#/components/schemas/User'}
+        peer: {$ref: '#/components/schemas/Peer'}
+    User:
+      type: object
+      required: [id, name, role, guest]
+      properties:
+        id: {$ref: '#/components/schemas/PersonId'}
+        name: {type: string}
+        role: {enum: [reader, responder, operator]}
+        guest: {type: boolean}
+    Peer:
+      type: object
+      required: [name, peers, reachable, read_only]
+      properties:
+        name: {type: string}
+        peers: {type: integer}
+        reachable:
+          description: Includes this peer.
+          type: integer
+        read_only: {type: boolean}
+    SignIns:
+      type: object
+      required: [sign_ins, next]
+      properties:
+        sign_ins: {type: array, items: {$ref: '#/components/schemas/SignedIn'}}
+        next: {type: [string, 'null']}
+    SignedIn:
+      type: object
+      required: [subject, user, sessions, signed_in_at, expires_at]
+      properties:
+        subject: {type: string}
+        user: {$ref: '#/components/schemas/User'}
+        sessions: {type: integer}
+        signed_in_at: {type: string, format: date-time}
+        expires_at: {type: string, format: date-time}
+    Revocation:
+      type: object
+      required: [subject, ended, wait]
+      properties:
+        subject: {type: string}
+        ended: {type: integer}
+        wait: {type: object}
+    Cluster:
+      type: object
+      required: [status, findings]
+      properties:
+        status:
+          description: The response of GET /status.
+          type: object
+        findings: {type: array, items: {$ref: '#/components/schemas/Finding'}}
+    Finding:
+      type: object
+      required: [name, what, todo, wrong]
+      properties:
+        name: {type: string}
+        what: {type: string}
+        todo: {type: string}
+        wrong: {type: boolean}
+    Models:
+      type: object
+      required: [models]
+      properties:
+        models: {type: array, items: {$ref: '#/components/schemas/Model'}}
+    Model:
+      type: object
+      required: [name, state, partial, built_in]
+      properties:
+        name: {type: string}
+        state: {enum: [live, back_filling, catching_up, invalid]}
+        partial: {type: boolean}
+        built_in: {type: boolean}
+        progress: {type: object}
+        error: {type: string}
+        definition: {type: object}
+        set_by: {type: string}
+        set_at: {type: integer}
+    ModelResult:
+      allOf: [{$ref: '#/components/schemas/Model'}]
+      type: object
+      required: [columns, rows, truncated]
+      properties:
+        columns: {type: array, items: {type: string}}
+        rows: {type: array, items: {type: object}}
+        truncated: {type: boolean}
+    Personas:
+      type: object
+      required: [users, next]
+      properties:
+        users: {type: array, items: {$ref: '#/components/schemas/PersonaUser'}}
+        next:
+          description: Empty on the last page.
+          type: string
+    PersonaUser:
+      type: object
+      required: [team, user, name, state, emoji, queue, error, pairs]
+      properties:
+        team: {type: string}
+        user: {type: string}
+        name: {type: string}
+        state: {type: string}
+        emoji: {type: string}
+        queue: {type: string}
+        error: {type: string}
+        pairs: {type: object}
+    Webhooks:
+      type: object
+      required: [webhooks]
+      properties:
+        webhooks: {type: array, items: {$ref: '#/components/schemas/Webhook'}}
+    Webhook:
+      type: object
+      required: [name, host, events, waiting, last_success_at, last_failure, given_up]
+      properties:
+        name: {type: string}
+        host: {type: string}
+        events: {type: array, items: {type: string}}
+        waiting: {type: integer}
+        last_success_at: {type: [string, 'null'], format: date-time}
+        last_failure: {type: [object, 'null']}
+        given_up: {type: integer}

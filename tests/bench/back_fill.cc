@@ -5,9 +5,6 @@
 // commands of the acknowledgement benchmark.
 #include "node/cli/bench/load/system.h"
 #include "node/os/clock.h"
-#include "node/state/records.h"
-#include "slack/incident/handler.h"
-#include "slack/incident/model/events.h"
 #include "tests/bench/arguments.h"
 #include "tests/bench/command_mix.h"
 #include "tests/bench/stopwatch.h"
@@ -44,21 +41,6 @@ std::vector<std::string> history_script(std::size_t incident, std::size_t events
   return script;
 }
 
-// Returns the number of events that the command has added.
-std::size_t store_command(bench::StoreWriter& store, slack::SlashCommand command) {
-  crdt::Repository& repository = store.repository();
-  const std::string key = slack::document_key(command);
-  command.id = crdt::request_id_of({key, std::to_string(repository.head())});
-  const slack::HandlerResult result = slack::handle(
-      command, *repository.document(key).value(),
-      {.now = command.signed_at, .self = repository.run(), .event = repository.head() + 1});
-  const auto activity = slack::incident::decode_activity(result.activity).value();
-  store.apply({{{key, result.delta.value()}},
-               {slack::incident::activity_record(key, activity),
-                node::timeline_record(key, command.signed_at, command.id, result.entry)}});
-  return activity.events.size();
-}
-
 // REQUIRES that the peer is stopped. Returns the number of events.
 std::size_t write_history(const std::string& config, std::size_t events, std::size_t per_incident) {
   bench::StoreWriter store(config);
@@ -68,12 +50,12 @@ std::size_t write_history(const std::string& config, std::size_t events, std::si
     crdt::WallTime time = begin + std::chrono::seconds(kHistoryLength) * written / events;
     for (const std::string& text : history_script(incident, per_incident)) {
       time += std::chrono::seconds(1 + (incident + written) % (1 + 6'000 / per_incident));
-      written += store_command(store, {.team_id = "T1",
-                                       .channel_id = "CH" + std::to_string(incident),
-                                       .user_id = "UH" + std::to_string(written % kHistoryPeople),
-                                       .command = "/ir",
-                                       .text = text,
-                                       .signed_at = time});
+      written += store.run({.team_id = "T1",
+                            .channel_id = "CH" + std::to_string(incident),
+                            .user_id = "UH" + std::to_string(written % kHistoryPeople),
+                            .command = "/ir",
+                            .text = text,
+                            .signed_at = time});
     }
   }
   return written;

@@ -8,6 +8,8 @@
 #include "node/disk/lmdb_store.h"
 #include "node/engine/write_behind.h"
 #include "node/state/records.h"
+#include "slack/incident/handler.h"
+#include "slack/incident/model/events.h"
 
 namespace bench {
 
@@ -31,6 +33,20 @@ class StoreWriter {
     if (repository_.apply(change).value().seq % kRowsPerCommit != 0) return;
     CHECK(store_.commit());
     repository_.use(store_.begin());
+  }
+
+  // Handles a slash command, and returns the number of events that it has added.
+  std::size_t run(slack::SlashCommand command) {
+    const std::string key = slack::document_key(command);
+    command.id = crdt::request_id_of({key, std::to_string(repository_.head())});
+    const slack::HandlerResult result = slack::handle(
+        command, *repository_.document(key).value(),
+        {.now = command.signed_at, .self = repository_.run(), .event = repository_.head() + 1});
+    const auto activity = slack::incident::decode_activity(result.activity).value();
+    apply({{{key, result.delta.value()}},
+           {slack::incident::activity_record(key, activity),
+            node::timeline_record(key, command.signed_at, command.id, result.entry)}});
+    return activity.events.size();
   }
 
  private:

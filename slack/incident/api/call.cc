@@ -35,7 +35,9 @@ ApiResult<LoadedIncident> open_incident(const ApiRequest& call, std::string_view
   }
   auto incident = load_incident(call, *id);
   if (!incident) return incident;
-  if (incident->document.empty()) return missing;
+  // A purged incident leaves bookkeeping behind. A withdrawn one can still be restored by `undo`.
+  const crdt::Document& document = incident->document;
+  if (document.cores().empty() && document.at(FieldId{FieldKind::kDeclared}.path()).empty()) return missing;
   if (!may_see(call.request.caller, incident->summary, call.context.settings())) return missing;
   return incident;
 }

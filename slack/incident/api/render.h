@@ -22,6 +22,7 @@ class Renderer {
   [[nodiscard]] nlohmann::json task(const crdt::Document& document, const Task& task);
   // Returns null for an empty id.
   [[nodiscard]] nlohmann::json person(std::string_view id);
+  // Keeps line feeds.
   [[nodiscard]] std::string text(std::string_view markup);
 
   // Valid as long as the renderer. Also names the incident's channel.

@@ -103,7 +103,7 @@ TEST_F(AdminGrants, ATokenThatIsGrantedAtOnePeerOpensAllOfThemAsFarAsItsRoleGoes
     EXPECT_EQ(look(peer, "alice"), 401);
   }
   EXPECT_THAT(post(1, "/admins/revoke", {{"name", "alice"}}, bearer(kAlice)).body,
-              HasSubstr("may only read"));
+              HasSubstr("needs the role operator"));
   EXPECT_EQ(post(1, "/admins/grant", granted("bob", "operator", "bob.1")).status, 200);
   ASSERT_TRUE(cluster.settle());
   EXPECT_EQ(post(2, "/admins/revoke", {{"name", "alice"}}, bearer("bob.1")).status, 200);
@@ -191,7 +191,7 @@ TEST_F(AdminGrants, WhatIsNoGrantIsRefusedWithASentence) {
   };
   EXPECT_THAT(refusal(granted("", "reader", "x"), 400), HasSubstr("a name has"));
   EXPECT_THAT(refusal(granted("a b", "reader", "x"), 400), HasSubstr("a name has"));
-  EXPECT_THAT(refusal(granted("operator", "reader", "x"), 400), HasSubstr("that of a role"));
+  EXPECT_THAT(refusal(granted("operator", "reader", "x"), 400), HasSubstr("is not \"reader\""));
   EXPECT_THAT(refusal(granted("alice", "root", "x"), 400), HasSubstr("\\\"operator\\\""));
   EXPECT_THAT(refusal({{"name", "alice"}, {"role", "reader"}, {"hash", "12"}}, 400),
               HasSubstr("64 hexadecimal digits"));

@@ -28,11 +28,13 @@ ReplicaCluster::Options World::options(const std::function<void(slack::AppSettin
   options.configure = [this, configure](std::size_t, node::ReplicaConfig& config) {
     config.gossip.cluster_secret.emplace().bytes.fill(7);
     config.app = {slack.setup().client_id, slack.setup().client_secret, "https://muster.test"};
+    config.app.console_url = "https://console.test";
     config.app.personas.sweep_every = 24h * 365;
     if (configure) configure(config.app);
   };
   options.slack = [this](std::size_t, const node::ApiCall& call) -> node::ApiAnswer {
     calls.push_back(call);
+    if (outage) return {.call = call.call, .unsent = true};
     if (call.method == rate_limited) return {call.call, 429, 5s};
     const auto reply =
         slack.perform(now(), call.method, call.body, call.token, call.image, call.url);

@@ -62,6 +62,7 @@ struct World {
   std::vector<node::ApiCall> calls;
   std::size_t downloads = 0;
   bool downloads_fail = false;
+  bool outage = false;         // No call reaches Slack.
   std::string loses_response;  // Of the next call of this method.
   std::string rate_limited;    // All calls of this method.
   std::size_t deliveries = 0;

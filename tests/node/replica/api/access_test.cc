@@ -1,0 +1,321 @@
+// Roles, sign-ins and private incidents.
+#include <set>
+
+#include "slack/text/calendar.h"
+#include "tests/node/replica/api/client.h"
+
+namespace tests::api {
+namespace {
+
+using testing::AllOf;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+using testing::UnorderedElementsAre;
+
+// Who may use each route: "-" without credentials, (r)eader, re(s)ponder, (a)lerts, (o)perator.
+const std::map<std::string, std::string> kRouteRoles = {
+    {"GET /", "ro"},
+    {"GET /admins", "ro"},
+    {"POST /admins/grant", "o"},
+    {"POST /admins/revoke", "o"},
+    {"POST /apply", "o"},
+    {"GET /config", "ro"},
+    {"GET /config/", "ro"},
+    {"PUT /config/", "o"},
+    {"DELETE /config/", "o"},
+    {"GET /events", "o"},
+    {"POST /forget", "o"},
+    {"POST /import", "o"},
+    {"GET /metrics", "ro"},
+    {"GET /peers", "ro"},
+    {"GET /peers/", "ro"},
+    {"POST /peers/entries", "o"},
+    {"POST /peers/invite", "o"},
+    {"POST /peers/withdraw", "o"},
+    {"GET /status", "ro"},
+    {"GET /watch", "ro"},
+    {"GET /models", "ro"},
+    {"GET /models/", "ro"},
+    {"POST /replay/", "o"},
+    {"POST /onboard", "o"},
+    {"GET /personas", "ro"},
+    {"GET /personas/export", "o"},
+    {"GET /personas/picture", "ro"},
+    {"POST /personas/picture", "o"},
+    {"POST /personas/remove", "o"},
+    {"GET /ui", "-rsao"},
+    {"GET /ui/*", "-rsao"},
+    {"GET /api/v1/openapi.yaml", "-rsao"},
+    {"POST /api/v1/session", "-rsao"},
+    {"GET /api/v1/session", "rso"},
+    {"DELETE /api/v1/session", "rso"},
+    {"GET /api/v1/sign-ins", "o"},
+    {"DELETE /api/v1/sign-ins/", "o"},
+    {"GET /api/v1/cluster", "ro"},
+    {"GET /api/v1/models", "ro"},
+    {"GET /api/v1/models/", "ro"},
+    {"GET /api/v1/personas", "ro"},
+    {"GET /api/v1/personas/picture", "ro"},
+    {"GET /api/v1/webhooks", "ro"},
+    {"POST /api/v1/alerts/alertmanager", "ao"},
+    {"POST /api/v1/alerts/grafana", "ao"},
+    {"PUT /api/v1/alerts/grafana", "ao"},
+    {"GET /api/v1/changes", "rso"},
+    {"GET /api/v1/people", "rso"},
+    {"GET /api/v1/settings", "rso"},
+    {"GET /api/v1/incidents", "rso"},
+    {"POST /api/v1/incidents", "so"},
+    {"GET /api/v1/incidents/{}/{}", "rso"},
+    {"PATCH /api/v1/incidents/{}/{}", "so"},
+    {"POST /api/v1/incidents/{}/{}/commands", "so"},
+    {"POST /api/v1/incidents/{}/{}/conflicts", "so"},
+    {"GET /api/v1/incidents/{}/{}/postmortem", "rso"},
+    {"GET /api/v1/incidents/{}/{}/tasks", "rso"},
+    {"POST /api/v1/incidents/{}/{}/tasks", "so"},
+    {"PATCH /api/v1/incidents/{}/{}/tasks/{}", "so"},
+    {"DELETE /api/v1/incidents/{}/{}/tasks/{}", "so"},
+    {"GET /api/v1/incidents/{}/{}/timeline", "rso"},
+    {"POST /api/v1/incidents/{}/{}/timeline", "so"},
+    {"POST /api/v1/incidents/{}/{}/updates", "so"}};
+
+// Returns the method and an ApiTeam path for a route, with an incident's id in its place.
+std::pair<std::string, std::string> sample_of(std::string route, const std::string& incident) {
+  if (const auto at = route.find("{}/{}"); at != std::string::npos) route.replace(at, 5, incident);
+  if (route.ends_with("{}")) route.replace(route.size() - 2, 2, "1");
+  if (route.ends_with('/') && !route.ends_with(" /")) route += "x";
+  if (route.ends_with('*')) route.pop_back();
+  const std::string path = route.substr(route.find(' ') + 1);
+  return {route.substr(0, route.find(' ')),
+          path.starts_with("/api/v1") ? path.substr(7) : '/' + path};
+}
+
+TEST(ApiAccess, EachRouteAdmitsExactlyItsRoles) {
+  ApiTeam team;
+  std::set<std::string> served;
+  const json index = team.read("//");
+  for (const json& route : index["routes"]) {
+    served.insert(route["method"].get<std::string>() + ' ' + route["path"].get<std::string>());
+  }
+  std::set<std::string> listed;
+  for (const auto& [route, roles] : kRouteRoles) listed.insert(route);
+  EXPECT_THAT(served, testing::ContainerEq(listed));
+  const std::map<char, std::string> tokens = {{'-', ""},
+                                              {'x', "Bearer wrong.0"},
+                                              {'r', kReader},
+                                              {'s', team.grant("ann", "responder")},
+                                              {'a', team.grant("alerts", "alerts")},
+                                              {'o', kOperator}};
+  for (const auto& [route, roles] : kRouteRoles) {
+    const auto [method, path] = sample_of(route, "T1/C1");
+    const bool open = roles.starts_with('-');
+    for (const auto& [role, token] : tokens) {
+      SCOPED_TRACE(route + " as " + role);
+      const int refusal = open || roles.find(role) != std::string::npos ? 0
+                          : role == '-' || role == 'x'                  ? 401
+                                                                        : 403;
+      const auto refusal_for = [&, method = method, path = path](const std::string& who) {
+        const int status = team.call(method, path, {}, {who}).status;
+        return status == 401 || status == 403 ? status : 0;
+      };
+      EXPECT_EQ(refusal_for(token), refusal);
+      if (role != 'r' && role != 's' && role != 'o') continue;
+      // A cookie has its token's rights below /api/v1, and none elsewhere.
+      const std::string cookie = team.sign_in({{"token", token.substr(7)}});
+      EXPECT_EQ(refusal_for(cookie), path.starts_with("//") && !open ? 401 : refusal);
+    }
+  }
+}
+
+TEST(ApiAccess, TheSlackListenerServesNoneOfIt) {
+  ApiTeam team;
+  for (const char* target : {"/ui/", "/api/v1/incidents", "/api/v1/session"}) {
+    EXPECT_EQ(team.browse(target).status, 404) << target;
+  }
+}
+
+TEST(ApiAccess, PrivateIncidentsAreOnlyForParticipants) {
+  ApiTeam team;
+  team.slack.directory().add({"C2", "secret", true, {slack::fake::kBotUserId, "U1", "U2"}});
+  team.ir("declare Public one");
+  team.ir("declare Private one", "U1", 0, "C2");
+  team.ir("add a task in a channel that was never declared", "U1", 0, "C3");
+  team.run();
+  const std::string ann = team.sign_in_from_slack("U1");
+  const std::string bob = team.sign_in_from_slack("U2");
+  const std::string guest = team.sign_in_from_slack("U4");
+  const std::string robot = team.grant("robot", "responder");
+  team.declare({{"title", "Robot's"}, {"private", true}}, {robot});
+  team.run();
+  EXPECT_THAT(team.titles("", {ann}),
+              UnorderedElementsAre("Public one", "Private one", HasSubstr("never declared")));
+  EXPECT_THAT(team.titles("", {bob}), ElementsAre("Public one"));
+  EXPECT_THAT(team.titles("", {kReader}), ElementsAre("Public one"));
+  EXPECT_THAT(team.titles("", {robot}), UnorderedElementsAre("Public one", "Robot's"));
+  EXPECT_THAT(team.titles("", {guest}), IsEmpty());
+  EXPECT_THAT(team.read("/people", {guest})["people"], IsEmpty());
+  EXPECT_EQ(team.titles().size(), 4);
+  for (const auto& [route, roles] : kRouteRoles) {
+    if (route.find("{}/{}") == std::string::npos) continue;
+    const auto [method, path] = sample_of(route, "T1/C2");
+    EXPECT_EQ(team.call(method, path, {{"text", "x"}}, {bob}).status, 404) << route;
+  }
+  EXPECT_EQ(team.call("GET", "/changes?incident=T1/C2", {}, {bob}).status, 404);
+
+  team.write("PATCH", "/incidents/T1/C2", {{"lead", "U2"}}, {ann});
+  EXPECT_EQ(team.read("/incidents/T1/C2", {bob})["private"], true);
+  team.slack.people().convert_to_private(team.now(), "C1", "U1");
+  team.run();
+  EXPECT_THAT(team.titles("", {bob, 1}), ElementsAre("Private one"));
+}
+
+TEST(ApiAccess, AnIncidentIsPrivateUntilSlackSaysOtherwise) {
+  ApiTeam team;
+  team.outage = true;
+  team.ir("declare Unknown");
+  team.run();
+  EXPECT_THAT(team.titles("", {kReader}), IsEmpty());
+  const std::string unconfirmed = team.sign_in_from_slack("U2");
+  team.outage = false;
+  team.run(90s);
+  EXPECT_THAT(team.titles("", {kReader}), ElementsAre("Unknown"));
+  EXPECT_THAT(team.titles("", {unconfirmed}), IsEmpty());
+}
+
+TEST(ApiAccess, TheSettingsPermissionsApplyToResponders) {
+  ApiTeam team;
+  const std::string bob = team.sign_in_from_slack("U2");
+  team.configure("settings", R"({"permissions": {"declare": ["U1"], "resolve": ["lead"]}})");
+  EXPECT_EQ(team.call("POST", "/incidents", {{"title", "No"}}, {bob}).status, 422);
+  const std::string path = team.declare({{"title", "By an operator"}});
+  EXPECT_EQ(team.call("PATCH", path, {{"phase", "resolved"}}, {bob}).status, 422);
+  EXPECT_THAT(team.titles("?state=open"), ElementsAre("By an operator"));
+}
+
+TEST(ApiSignIn, ALinkWorksOnceAndBrieflyAndIsNeverStored) {
+  ApiTeam team;
+  const std::string command = team.slack.client().command(team.now(), "U1", "/ir web", "C1");
+  EXPECT_THAT(team.send(command).body, HasSubstr("/ui/#/link/"));
+  EXPECT_THAT(team.send(command, 1).body, Not(HasSubstr("/ui/#/link/")));
+  const std::string late = team.link_for("U1");
+  const std::string link = team.link_for("U1");
+  const std::string cookie = team.sign_in({{"link", link}}, 1);
+  EXPECT_EQ(team.stores_with(link.substr(link.rfind('.') + 1)), 0);
+  EXPECT_EQ(team.stores_with(cookie.substr(cookie.rfind('.') + 1)), 0);
+  for (const std::string& wrong :
+       {link, late + '0', cookie.substr(cookie.rfind('=') + 1), std::string(600, '.')}) {
+    EXPECT_EQ(team.call("POST", "/session", {{"link", wrong}}, {"", 2}).status, 401) << wrong;
+  }
+  EXPECT_EQ(team.call("GET", "/session", {}, {"muster_session=" + late}).status, 401);
+  team.cluster.pass(10min);
+  EXPECT_EQ(team.call("POST", "/session", {{"link", late}}, {""}).status, 401);
+  EXPECT_EQ(team.read("/session", {cookie, 2})["user"],
+            json::parse(R"({"id":"U1","name":"Ann","role":"responder","guest":false})"));
+  EXPECT_THAT(team.ir("web server is down"), HasSubstr("Added"));
+}
+
+TEST(ApiSignIn, TheCookieIsProtected) {
+  ApiTeam team;
+  node::HttpRequest sign_in =
+      team.request("POST", "/session", {{"token", " operator.0123\n"}}, {""});
+  sign_in.origin = "https://console.test";
+  EXPECT_THAT(
+      app::header_of(team.cluster.ask(0, sign_in), "Set-Cookie"),
+      AllOf(HasSubstr("; HttpOnly"), HasSubstr("; SameSite=Strict"), HasSubstr("; Secure")));
+  sign_in.csrf = false;
+  EXPECT_EQ(team.cluster.ask(0, sign_in).status, 403);
+  node::HttpRequest forged = team.request("POST", "/incidents", {{"title", "Forged"}},
+                                          {team.sign_in({{"token", "operator.0123"}})});
+  forged.csrf = false;
+  EXPECT_EQ(team.cluster.ask(0, forged).status, 403);
+  EXPECT_THAT(team.titles(), IsEmpty());
+  EXPECT_EQ(
+      team.call("POST", "/session", {{"token", team.grant("am", "alerts").substr(7)}}, {""}).status,
+      403);
+  EXPECT_THAT(app::header_of(team.call("GET", "//ui/").reply, "Content-Security-Policy"),
+              AllOf(HasSubstr("default-src 'none'"), Not(HasSubstr("unsafe"))));
+  EXPECT_EQ(team.call("GET", "//ui/../operator.token").status, 404);
+}
+
+TEST(ApiSignIn, ASessionEndsWhenItIsRevokedInAnyWay) {
+  ApiTeam team;
+  const std::string token = team.grant("alice", "responder").substr(7);
+  const std::string out = team.sign_in({{"token", token}});
+  const std::string other = team.sign_in({{"token", token}});
+  const std::string ann = team.sign_in_from_slack("U1");
+  const std::string bob = team.sign_in_from_slack("U2");
+  const auto status = [&](const std::string& cookie) {
+    return team.call("GET", "/session", {}, {cookie, 1}).status;
+  };
+  EXPECT_EQ(team.read("/sign-ins")["sign_ins"].size(), 3);
+
+  team.write("DELETE", "/session", {}, {out});
+  EXPECT_EQ(status(out), 401);
+  EXPECT_EQ(status(other), 200);
+  team.write("POST", "//admins/revoke?wait=all", {{"name", "alice"}});
+  EXPECT_EQ(status(other), 401);
+  team.send(json{{"type", "event_callback"},
+                 {"team_id", "T1"},
+                 {"api_app_id", "A1"},
+                 {"event_id", "Ev9"},
+                 {"event_time", 1'790'000'000},
+                 {"event", {{"type", "user_change"}, {"user", {{"id", "U2"}, {"deleted", true}}}}}}
+                .dump());
+  EXPECT_EQ(status(bob), 401);
+
+  // The revoking side does not know of this second session.
+  const std::string link = team.link_for("U1");
+  team.split_off(2);
+  EXPECT_EQ(team.write("DELETE", "/sign-ins/user-U1", {})["ended"], 1);
+  team.run();
+  const std::string hidden = team.sign_in({{"link", link}}, 2);
+  team.cluster.heal();
+  team.run(20s);
+  EXPECT_EQ(status(ann), 401);
+  EXPECT_EQ(status(hidden), 401);
+  EXPECT_THAT(team.read("/sign-ins")["sign_ins"], IsEmpty());
+  EXPECT_EQ(status(team.sign_in_from_slack("U1")), 200);
+}
+
+TEST(ApiConsole, ReadersSeeTheClusterTheModelsAndThePersonas) {
+  ApiTeam team;
+  team.enroll("U5");
+  team.cluster.crash(2);
+  team.run(30s);
+  const Via reader{team.sign_in({{"token", "reader.4567"}})};
+  json cluster = team.read("/cluster", reader);
+  EXPECT_EQ(cluster["status"]["peers"].size(), 2);
+  EXPECT_THAT(cluster["findings"], Not(IsEmpty()));
+  EXPECT_EQ(team.read("/models/stats", reader)["name"],
+            team.read("/models", reader)["models"][0]["name"]);
+  json user = team.read("/personas", reader)["users"][0];
+  EXPECT_EQ(user["name"], "Ann");
+  const std::string picture = user["pairs"].front()["picture"];
+  EXPECT_EQ(team.call("GET", "/personas/picture?hash=" + picture.substr(picture.rfind(':') + 1), {},
+                      reader)
+                .status,
+            200);
+}
+
+TEST(ApiConsole, AnAlertSourceOpensAnIncidentThatRespondersSee) {
+  ApiTeam team;
+  const std::string source = team.grant("source", "alerts");
+  const json alert = {{"status", "firing"},
+                      {"labels", {{"alertname", "DiskFull"}}},
+                      {"startsAt", slack::timestamp_text(team.now())},
+                      {"fingerprint", "1f"}};
+  const json body = {{"groupKey", "disk"},
+                     {"status", "firing"},
+                     {"commonLabels", alert["labels"]},
+                     {"alerts", {alert}}};
+  json first = team.write("POST", "/alerts/grafana", body, {source});
+  EXPECT_EQ(team.write("PUT", "/alerts/grafana", body, {source, 1})["incident"], first["incident"]);
+  EXPECT_NE(team.write("POST", "/alerts/alertmanager", body, {source})["incident"],
+            first["incident"]);
+  EXPECT_THAT(team.titles("", {team.sign_in_from_slack("U1")}),
+              ElementsAre(HasSubstr("DiskFull"), HasSubstr("DiskFull")));
+}
+
+}  // namespace
+}  // namespace tests::api
