@@ -124,6 +124,11 @@ add_test(NAME app.payloads
                  $<TARGET_FILE:node_test> ${CMAKE_CURRENT_BINARY_DIR}/payload_types)
 set_tests_properties(app.payloads PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
 
+# Checks the API tests' requests and responses against docs/openapi.yaml.
+add_test(NAME api.openapi COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/replica/api/openapi.sh
+                                  $<TARGET_FILE:node_test> ${CMAKE_CURRENT_BINARY_DIR}/openapi)
+set_tests_properties(api.openapi PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
+
 # Builds the Debian package from the existing binaries and checks it.
 if(TARGET package_files)
   add_test(NAME deploy.package COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/deploy/package.sh

@@ -2,11 +2,11 @@
 
 #include <array>
 
+#include "node/core/display_text.h"
 #include "node/state/findings.h"
 #include "node/web/embedded.h"
 #include "node/web/sessions.h"
 #include "slack/text/json_reader.h"
-#include "node/core/display_text.h"
 
 namespace node {
 namespace {
@@ -55,8 +55,11 @@ void serve_cluster(AdminContext& context, const AdminRequest& request) {
   // `muster doctor` finds this by dialling the peers itself.
   if (const slack::ClusterView cluster = context.cluster(); cluster.partitioned()) {
     findings.push_back({{"name", "peers-unreachable"},
-                        {"what", "this peer cannot reach " + plural(cluster.peers - cluster.reachable, "other peer")},
-                        {"todo", "check that they run and that the network connects them; changes made on each side merge when the links return"},
+                        {"what", "this peer cannot reach " +
+                                     plural(cluster.peers - cluster.reachable, "other peer")},
+                        {"todo",
+                         "check that they run and that the network connects them; changes made on "
+                         "each side merge when the links return"},
                         {"wrong", true}});
   }
   answer(context, request, {{"status", status}, {"findings", std::move(findings)}});

@@ -71,7 +71,8 @@ void measure_lists(const bench::Sizes& sizes) {
       const crdt::Instant asked = node::read_clock().steady;
       const nlohmann::json page =
           admin.ask("GET", std::string("/api/v1/incidents?") + query).value();
-      latencies.add(std::chrono::duration_cast<std::chrono::microseconds>(node::read_clock().steady - asked));
+      latencies.add(
+          std::chrono::duration_cast<std::chrono::microseconds>(node::read_clock().steady - asked));
       if (page["incidents"].size() != expected || page["partial"] == true) {
         throw std::runtime_error(std::string("wrong result for ") + query);
       }

@@ -48,7 +48,7 @@ struct Admins : testing::Test {
 TEST_F(Admins, ATokenOpensEveryPeerUntilItIsRevokedEverywhere) {
   const std::string file = (cluster.peers().folder_of(1) / "alice.token").string();
   EXPECT_THAT(admins(1, {"grant", "alice", "--to", file, "--wait", "all", "--timeout", "60s"}),
-              HasSubstr("alice may"));
+              HasSubstr("alice has the role reader"));
   struct stat info {};
   ASSERT_EQ(::stat(file.c_str(), &info), 0);
   EXPECT_EQ(info.st_mode & 0777, 0600U);
@@ -57,7 +57,7 @@ TEST_F(Admins, ATokenOpensEveryPeerUntilItIsRevokedEverywhere) {
       run_muster({"config", "set", "k", "v", "--address",
                   node::cli::loopback_address(cluster.peers().admin_port(2)), "--token-file", file},
                  1);
-  EXPECT_THAT(as_alice, HasSubstr("\"alice\" may only read"));
+  EXPECT_THAT(as_alice, HasSubstr("\"alice\" has the role reader"));
   EXPECT_THAT(admins(2, {"list"}), HasSubstr("alice  reader  granted  operator"));
   EXPECT_THAT(admins(3, {"revoke", "alice", "--wait", "all", "--timeout", "60s"}),
               AllOf(HasSubstr("alice is revoked, for ever"), HasSubstr("durable on")));

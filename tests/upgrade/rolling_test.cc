@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "node/cli/harness/event_sender.h"
+#include "node/net/host_port.h"
 #include "node/os/clock.h"
 #include "tests/cluster/persona/driver.h"
 #include "tests/cluster/persona/noisy_photo.h"
@@ -179,6 +180,60 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsIncidentsLinksNotesAndPins) {
   cluster.start(0);
   await_convergence(cluster);
   for (const std::size_t peer : Deployment::kPeers) EXPECT_THAT(run(peer, "timeline"), is_complete);
+}
+
+// The released peer carries a session, an incident and an alert from peer 0 to peer 1. It gives the
+// new roles nothing.
+TEST_F(Upgrade, AReleasedPeerForwardsSessionsAndRefusesTheNewRoles) {
+  const auto call = [&](std::size_t peer, const node::HttpCall& request) {
+    const auto address = node::parse_host_port(cluster.admin_client(peer).address()).value();
+    return node::HttpClient(address.host, address.port, Process::kPatience).call(request).value();
+  };
+  await_convergence(cluster);
+  ASSERT_THAT(cluster.reply(2, "C1", "add from the release"), HasSubstr("#1"));
+  await_convergence(cluster);
+  ASSERT_TRUE(cluster.stop(0) && cluster.stop(1));
+  start_upgraded(0);
+  await_convergence(cluster, {0, 2});
+  std::map<std::string, std::string> tokens;
+  for (const char* role : {"responder", "alerts"}) {
+    tokens[role] = nlohmann::json::parse(
+        checked_output({muster_binary(), "admins", "grant", role, "--role", role, "--json",
+                        "--config", cluster.config(0)}))["token"];
+  }
+  const auto session = call(0, {"POST",
+                                "/api/v1/session",
+                                {{"X-Muster-CSRF", "1"}},
+                                nlohmann::json{{"token", tokens["responder"]}}.dump()});
+  const std::string set_cookie(session.header("set-cookie"));
+  const node::HttpHeaders browser = {{"Cookie", set_cookie.substr(0, set_cookie.find(';'))},
+                                     {"X-Muster-CSRF", "1"}};
+  ASSERT_EQ(
+      call(0, {"POST", "/api/v1/incidents", browser, R"({"title": "From the console"})"}).status,
+      201);
+  const node::HttpCall alert{
+      "POST",
+      "/api/v1/alerts/alertmanager",
+      {{"Authorization", "Bearer " + tokens["alerts"]}},
+      R"({"groupKey": "g", "status": "firing", "commonLabels": {"alertname": "DiskFull"}, "alerts": [{"status": "firing",
+          "labels": {"alertname": "DiskFull"}, "startsAt": "2026-01-01T00:00:00Z", "fingerprint": "1f"}]})"};
+  ASSERT_EQ(call(0, alert).status, 200);
+  await_convergence(cluster, {0, 2});
+  for (const auto& [role, token] : tokens) {
+    EXPECT_EQ(call(2, {"GET", "/status", {{"Authorization", "Bearer " + token}}}).status, 401)
+        << role;
+  }
+  EXPECT_EQ(call(2, {"GET", "/status", browser}).status, 401);
+
+  ASSERT_TRUE(cluster.stop(0));
+  start_upgraded(1);
+  await_convergence(cluster, {1, 2});
+  ASSERT_EQ(call(1, alert).status, 200);
+  EXPECT_THAT(call(1, {"GET", "/api/v1/incidents", browser}).body,
+              AllOf(HasSubstr("From the console"), HasSubstr("DiskFull")));
+  const nlohmann::json all = cluster.admin_client(1).ask("GET", "/api/v1/incidents").value();
+  EXPECT_EQ(all["incidents"].size(), 3);
+  EXPECT_THAT(all.dump(), HasSubstr("from the release"));
 }
 
 }  // namespace

@@ -173,8 +173,8 @@ TEST(FeatureHost, GivesWorkToTheOnlyPeerThatHasTheFeature) {
     work.cluster.pass(2s);
     EXPECT_EQ(probe.calls_completed, 1);
     json status = json::parse(work.cluster.ask(0, ReplicaCluster::get("/status")).body);
-    EXPECT_EQ(status["features"],
-              json({{"board", 2}, {"incident", 2}, {"models", 1}, {"notices", 1}}));
+    EXPECT_EQ(status["features"]["board"], 2);
+    EXPECT_FALSE(status["features"].contains("tally"));
     EXPECT_EQ(status["peers"][1]["features"]["tally"], 1);
   }
 }

@@ -1,0 +1,75 @@
+// `muster ir` and `muster sign-ins` against real peers.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <nlohmann/json.hpp>
+
+#include "node/cli/harness/loopback_port.h"
+#include "node/os/text_file.h"
+#include "tests/cluster/cluster.h"
+
+namespace {
+
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+
+struct IrClient : testing::Test {
+  void SetUp() override {
+    ASSERT_EQ(cluster.problem(), "");
+    as_operator({"admins", "grant", "ann", "--role", "responder", "--to", token_file(), "--wait",
+                 "all", "--timeout", "60s"});
+  }
+
+  std::string token_file() { return cluster.peers().folder_of(1) / "ann.token"; }
+
+  std::string as_operator(std::vector<std::string> words) {
+    words.insert(words.end(), {"--config", cluster.peers().folder_of(1) / "config.json"});
+    return tests::run_muster(std::move(words), 0);
+  }
+
+  std::string ir(std::vector<std::string> words, int exit_code = 0) {
+    words.insert(words.begin(), "ir");
+    words.insert(words.end(),
+                 {"--address", node::cli::loopback_address(cluster.peers().admin_port(2)),
+                  "--token-file", token_file()});
+    return tests::run_muster(std::move(words), exit_code);
+  }
+
+  tests::Cluster cluster;
+};
+
+TEST_F(IrClient, WorksAnIncidentAndPurgesItByItsId) {
+  const std::vector<std::string> declare = {"declare", "Checkout",          "is down", "--severity",
+                                            "2",       "--idempotency-key", "k"};
+  const std::string line = ir(declare);
+  EXPECT_EQ(ir(declare), line);
+  const std::string id = line.substr(0, line.find('\n'));
+  EXPECT_THAT(ir({"run", id, "add check \x1b[2J the disks me"}),
+              AllOf(HasSubstr("#1"), Not(HasSubstr("\x1b"))));
+  EXPECT_THAT(ir({"run", id, "done", "7"}, 1), HasSubstr("no task #7"));
+  EXPECT_THAT(ir({"show", id}),
+              AllOf(HasSubstr("SEV2"), HasSubstr("not created yet"), HasSubstr("ann")));
+  EXPECT_THAT(ir({"list", "checkout", "--state", "open"}), HasSubstr(id));
+  EXPECT_THAT(ir({"list", "--state", "busy"}, 2), HasSubstr("expected one of"));
+  EXPECT_THAT(ir({"timeline", id}), HasSubstr("@ann declared"));
+  EXPECT_THAT(ir({"postmortem", id}), HasSubstr("Checkout is down"));
+  EXPECT_EQ(nlohmann::json::parse(ir({"show", id, "--json"}))["tasks"].size(), 1);
+  EXPECT_THAT(ir({"show", "../admins"}, 2), HasSubstr("expected an id"));
+  as_operator({"forget", "--channel", id, "--wait", "all", "--timeout", "60s"});
+  EXPECT_THAT(ir({"list"}), HasSubstr("No incident matches"));
+}
+
+TEST_F(IrClient, ListsAndRevokesSignIns) {
+  node::HttpClient browser("127.0.0.1", cluster.peers().admin_port(1), std::chrono::seconds(60));
+  const nlohmann::json body = {{"token", node::read_text_file(token_file()).value().text}};
+  ASSERT_EQ(browser.call({"POST", "/api/v1/session", {{"X-Muster-CSRF", "1"}}, body.dump()})
+                .value()
+                .status,
+            200);
+  EXPECT_THAT(as_operator({"sign-ins", "list"}), HasSubstr("token-ann"));
+  EXPECT_THAT(as_operator({"sign-ins", "revoke", "token-ann"}), HasSubstr("Ended 1 session of"));
+  EXPECT_THAT(as_operator({"sign-ins", "list"}), HasSubstr("Nobody is signed in"));
+}
+
+}  // namespace
