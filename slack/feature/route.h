@@ -19,7 +19,7 @@ inline constexpr std::string_view kOAuthCallbackPath = "/slack/oauth/callback";
 
 inline constexpr std::string_view kApiPrefix = "/api/v1/";
 
-// Matches a path against a pattern, and returns the parts that the pattern leaves open, not decoded.
+// If the path matches, returns the parts that the pattern leaves open. They are not decoded.
 //
 //   "/a/{}/b"  takes any non-empty segment in place of "{}"
 //   "/a/"      takes any longer path

@@ -56,7 +56,7 @@ TEST_F(IrClient, WorksAnIncidentAndPurgesItByItsId) {
   EXPECT_THAT(ir({"postmortem", id}), HasSubstr("Checkout is down"));
   EXPECT_EQ(nlohmann::json::parse(ir({"show", id, "--json"}))["tasks"].size(), 1);
   EXPECT_THAT(ir({"show", "../admins"}, 2), HasSubstr("expected an id"));
-  as_operator({"forget", "--channel", id, "--wait", "all", "--timeout", "60s"});
+  as_operator({"forget", "--channel", id, "--yes", "--wait", "all", "--timeout", "60s"});
   EXPECT_THAT(ir({"list"}), HasSubstr("No incident matches"));
 }
 

@@ -215,8 +215,9 @@ TEST_F(Upgrade, AReleasedPeerForwardsSessionsAndRefusesTheNewRoles) {
       "POST",
       "/api/v1/alerts/alertmanager",
       {{"Authorization", "Bearer " + tokens["alerts"]}},
-      R"({"groupKey": "g", "status": "firing", "commonLabels": {"alertname": "DiskFull"}, "alerts": [{"status": "firing",
-          "labels": {"alertname": "DiskFull"}, "startsAt": "2026-01-01T00:00:00Z", "fingerprint": "1f"}]})"};
+      R"({"groupKey": "g", "status": "firing", "commonLabels": {"alertname": "DiskFull"},
+          "alerts": [{"status": "firing", "labels": {"alertname": "DiskFull"},
+                      "startsAt": "2026-01-01T00:00:00Z", "fingerprint": "1f"}]})"};
   ASSERT_EQ(call(0, alert).status, 200);
   await_convergence(cluster, {0, 2});
   for (const auto& [role, token] : tokens) {

@@ -1,7 +1,7 @@
 // Carries out one API write on a Draft, at most once per Idempotency-Key.
 //
 // The upper half of the request id is a hash of the caller and the key, and the lower half one of
-// the request itself. Any peer thus recognizes a retry, and a key that is reused for something else.
+// the request itself. Any peer thus recognizes a retry, and a key that is used for something else.
 #pragma once
 
 #include <chrono>

@@ -37,7 +37,7 @@ RouteResponse write_fields(const ApiRequest& call, const LoadedIncident& inciden
   return failure ? *failure : transaction.result(200, task);
 }
 
-// The API shows a mention as "@Ann Lee". Edited text keeps the mentions and links that it still has.
+// The API shows a mention as "@Ann Lee". Edited text keeps its remaining mentions and links.
 std::string edited_markup(const ApiRequest& call, const crdt::Document& document, const FieldId& id,
                           const std::string& plain) {
   const crdt::Leaf* stored = read_field(document, id.path()).shown;

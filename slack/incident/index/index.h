@@ -40,11 +40,11 @@ class IncidentIndex {
   // Equal on peers whose indexes are current and whose data agrees.
   [[nodiscard]] std::uint64_t version() { return state().digest; }
 
-  // Indexes about `count` changes. Fails while replicated data is corrupt. REQUIRES a writable store.
+  // Indexes about `count` changes. Fails while replicated data is corrupt. Writes to the store.
   [[nodiscard]] crdt::Result<void> advance(std::size_t count);
 
-  // Visits the entries after the key `after`: open incidents first, and the newest first within each
-  // group. `visit` returns false to end the scan, and must not use the store. A corrupt row is
+  // Visits the entries after the key `after`: open incidents first, then the others, each newest
+  // first. `visit` returns false to end the scan, and must not use the store. A corrupt row is
   // skipped, and makes the index start over.
   void scan(Range range, std::string_view after,
             const std::function<bool(const IndexEntry&)>& visit);

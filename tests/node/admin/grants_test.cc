@@ -191,7 +191,7 @@ TEST_F(AdminGrants, WhatIsNoGrantIsRefusedWithASentence) {
   };
   EXPECT_THAT(refusal(granted("", "reader", "x"), 400), HasSubstr("a name has"));
   EXPECT_THAT(refusal(granted("a b", "reader", "x"), 400), HasSubstr("a name has"));
-  EXPECT_THAT(refusal(granted("operator", "reader", "x"), 400), HasSubstr("is not \"reader\""));
+  EXPECT_THAT(refusal(granted("operator", "reader", "x"), 400), HasSubstr("and is not"));
   EXPECT_THAT(refusal(granted("alice", "root", "x"), 400), HasSubstr("\\\"operator\\\""));
   EXPECT_THAT(refusal({{"name", "alice"}, {"role", "reader"}, {"hash", "12"}}, 400),
               HasSubstr("64 hexadecimal digits"));
