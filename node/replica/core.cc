@@ -60,10 +60,11 @@ std::string ReplicaCore::draw_secret() {
 }
 
 void ReplicaCore::on_insert(const crdt::Record& record) {
-  // A request that changes an incident leaves two timeline records, and counts once.
-  if (crdt::kind_of(record.key) == kTimelineKind && !slack::incident::is_activity(record.value)) {
-    ++counters.timeline_events;
-  }
+  // A Slack request that changes an incident also leaves an Entry. Activities from the API and from
+  // alerts carry a peer's own clock, which must not drive retention.
+  const bool on_timeline = crdt::kind_of(record.key) == kTimelineKind;
+  if (on_timeline && slack::incident::is_activity(record.value)) return;
+  if (on_timeline) ++counters.timeline_events;
   if (const auto origin = origin_of(record.key, record.value)) {
     newest_record = std::max(newest_record, origin->made);
   }

@@ -47,7 +47,7 @@ struct ReplicaCore {
   crdt::ReplicaId self;
   Counters counters;
   SlackClock slack_clock;
-  crdt::WallTime newest_record{};            // Of the records inserted since this replica started.
+  crdt::WallTime newest_record{};            // Of Slack's requests stored since the start.
   crdt::Now now;                             // Of the current step.
   Effects effects;                           // Of the current step.
   crdt::Transaction* transaction = nullptr;  // Of the current step.

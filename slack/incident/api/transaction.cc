@@ -1,6 +1,7 @@
 #include "slack/incident/api/transaction.h"
 
 #include "crdt/types/handled_set.h"
+#include "slack/inbound/signature.h"
 #include "slack/incident/api/render.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/settings/store.h"
@@ -73,6 +74,9 @@ std::optional<RouteResponse> ApiTransaction::run(const LoadedIncident& incident,
                                 [&](crdt::WallTime since) {
                                   return load_history(context, id_, incident.document, since);
                                 }};
+  // The request comes after all that this peer holds, even if another peer's clock is ahead.
+  const crdt::WallTime latest = time_of(crdt::last_handled(incident.document));
+  if (latest < time_ + 2 * kSignatureAgeMax) time_ = std::max(time_, latest);
   const std::string actor = caller.actor();
   auto edit = context.edit(id_.incident_key(), {request_, actor, time_});
   if (!edit) return error_response(503, edit.error().message);

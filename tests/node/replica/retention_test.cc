@@ -12,6 +12,7 @@
 #include "crdt/repository/keyspace.h"
 #include "crdt/repository/repository.h"
 #include "node/state/records.h"
+#include "tests/node/admin/ask_admin.h"
 #include "tests/support/replica_cluster.h"
 
 namespace {
@@ -125,6 +126,16 @@ TEST_F(ReplicaRetention, ClocksThatAreYearsAheadMakeNothingYoungGo) {
   pass(6min);
   EXPECT_EQ(rows(0), 3u);
   EXPECT_EQ(rows(2), 3u);
+}
+
+TEST_F(ReplicaRetention, AnApiWriteOnAClockThatIsAheadExpiresNothing) {
+  cluster.type(0, "add disk full");
+  cluster.pass(11min);  // Slack's time is no longer known.
+  for (std::size_t node = 0; node < 3; ++node) cluster.set_ahead(node, 24h * 3650);
+  ASSERT_EQ(tests::ask_admin(cluster, 0, "POST", "/api/v1/incidents", R"({"title": "x"})").status,
+            201);
+  cluster.pass(6min);
+  EXPECT_EQ(status(0)["records"], 4);
 }
 
 TEST_F(ReplicaRetention, WithoutARequestOfSlacksNobodyKnowsTheTimeAndNothingGoes) {

@@ -136,6 +136,13 @@ TEST(ApiIncidents, ShowsAndSettlesAConflictAndRefusesAStaleEdit) {
   EXPECT_EQ(team.call("POST", path + "/conflicts", choice).status, 409);
 }
 
+TEST(ApiIncidents, AWriteReplacesOneFromAPeerWhoseClockIsAhead) {
+  ApiTeam team;
+  team.cluster.set_ahead(1, 30s);
+  const std::string path = team.declare({{"title", "Early"}}, {kOperator, 1});
+  EXPECT_EQ(team.write("PATCH", path, {{"title", "Late"}})["incident"]["title"], "Late");
+}
+
 TEST(ApiIncidents, StepsBackThroughTime) {
   ApiTeam team;
   const std::string path = team.declare({{"title", "Before"}, {"severity", "3"}});
