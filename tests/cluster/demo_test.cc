@@ -2,12 +2,15 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <array>
 #include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
 #include <string>
 
+#include "node/cli/demo/people.h"
+#include "node/net/http_client.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"
 
@@ -80,6 +83,15 @@ TEST(DemoScript, UsersPostAndPinInSeveralChannels) {
       << demo.process.output();
 }
 
+TEST(DemoScript, AnAlertDuringAnOutageGetsItsChannelAfterwards) {
+  Demo demo;
+  EXPECT_EQ(demo.run("slack down\nalert 2\nexpect incident\nalert 3 resolved\n"
+                     "channels\nexpect-not #inc-\nslack up\nchannels\nexpect #inc-\n"
+                     "slack down\n1> /ir list\n"),
+            1);
+  EXPECT_THAT(demo.process.output(), HasSubstr("line 11: 1> /ir list\n  failed: Slack is down"));
+}
+
 TEST(DemoScript, EveryLineSeesWhatTheLineBeforeDidOnAnotherPeer) {
   std::string script;
   for (int i = 1; i <= 12; ++i) {
@@ -148,6 +160,107 @@ TEST(DemoScript, AFreshFolderIsNamedAndGoesAtTheEnd) {
   demo.end_input();
   EXPECT_EQ(demo.finish(), 0);
   EXPECT_FALSE(std::filesystem::exists(folder)) << folder;
+}
+
+// A demo that outlives its input, and a client of its page.
+struct ServedDemo {
+  ServedDemo() {
+    constexpr std::string_view kBefore = "in a browser: ";
+    process.type("# started\n");
+    EXPECT_TRUE(process.read_until("# started")) << process.output();
+    const std::size_t start = process.output().find(kBefore) + kBefore.size();
+    url =
+        node::parse_url(process.output().substr(start, process.output().find('\n', start) - start))
+            .value();
+  }
+
+  node::HttpAnswer call(const node::HttpCall& request) const {
+    return node::HttpClient(url.host, url.port, Process::kPatience).call(request).value();
+  }
+  node::HttpAnswer get(const std::string& path, node::HttpHeaders headers = {}) const {
+    return call({"GET", url.target + path, std::move(headers), ""});
+  }
+  node::HttpAnswer post(const std::string& action, std::string body) const {
+    return call({"POST", url.target + action, {{"X-Muster-CSRF", "1"}}, std::move(body)});
+  }
+
+  TemporaryFolder folder;
+  Process process{{tests::muster_binary(), "demo", "--serve", "--dir", folder.path().string()}};
+  node::Url url;
+};
+
+TEST(DemoPage, NeedsItsKeyItsHostAndItsOrigin) {
+  ServedDemo demo;
+  const std::string port = std::to_string(demo.url.port);
+  const std::string kill = R"({"line": "kill 1"})";
+  EXPECT_EQ(demo.url.host, "127.0.0.1");
+  const node::HttpAnswer page = demo.get("", {{"Origin", "http://127.0.0.1:" + port}});
+  EXPECT_EQ(page.status, 200);
+  EXPECT_THAT(page.header("content-security-policy"), HasSubstr("default-src 'none'"));
+  EXPECT_EQ(demo.get("console/ui/dom.js").status, 200);
+  EXPECT_EQ(demo.get("cli/demo/browser/page.cc").status, 404);
+
+  std::string wrong_key = demo.url.target;
+  wrong_key[1] = wrong_key[1] == '0' ? '1' : '0';
+  for (const std::string& prefix : {std::string("/"), wrong_key}) {
+    EXPECT_EQ(demo.call({"GET", prefix + "open?peer=1", {}, ""}).status, 403);
+    EXPECT_EQ(demo.call({"POST", prefix + "control", {{"X-Muster-CSRF", "1"}}, kill}).status, 403);
+  }
+  EXPECT_EQ(demo.get("", {{"Host", "example.test:" + port}}).status, 421);
+  for (const char* origin : {"http://example.test", "http://127.0.0.1", "null"}) {
+    const node::HttpHeaders headers = {{"X-Muster-CSRF", "1"}, {"Origin", origin}};
+    EXPECT_EQ(demo.call({"POST", demo.url.target + "control", headers, kill}).status, 403);
+  }
+  EXPECT_EQ(demo.call({"POST", demo.url.target + "control", {}, kill}).status, 403);
+  EXPECT_THAT(demo.get("state?user=U0ANN").body, Not(HasSubstr(R"("up":false)")));
+}
+
+TEST(DemoPage, NamesWhatIsWrongWithARequest) {
+  ServedDemo demo;
+  const std::string actor = R"({"user": "U0ANN", "peer": 1, "channel": ")" +
+                            node::cli::channel_id_of(node::cli::kDemoAnnouncements) + "\", ";
+  const std::array<std::string, 3> cases[] = {
+      {"control", "[", "JSON object"},
+      {"control", R"({"line": "quit"})", "only at the prompt"},
+      {"control", R"({"line": "alert 1 resolved"})", "is not firing"},
+      {"dance", "{}", "no such action"},
+      {"type", R"({"user": "U0ANN", "peer": 4})", "no such peer"},
+      {"type", R"({"user": "U0EVE", "peer": 1})", "no such user"},
+      {"type", R"({"user": "U0ANN", "peer": 1, "channel": "DU0BOB"})", "no such channel"},
+      {"type", actor + R"("text": 5})", "is empty"},
+      {"message", actor + R"("ts": "1.1"})", "no such message"},
+      {"press", actor + R"("place": "modal", "button": "0/x"})", "no view shows"},
+      {"submit", actor + R"("values": [1], "files": 2})", "no modal"},
+      {"task", actor + R"("incident": "../status"})", "no such incident"}};
+  for (const auto& [action, body, reason] : cases) {
+    const node::HttpAnswer answer = demo.post(action, body);
+    EXPECT_EQ(answer.status, 400) << body;
+    EXPECT_THAT(answer.body, HasSubstr(reason));
+  }
+  EXPECT_EQ(demo.get("state?user=nobody").status, 400);
+  EXPECT_EQ(demo.get("open?peer=0").status, 400);
+}
+
+TEST(DemoPage, SharesTheClusterWithAScriptAndOutlivesIt) {
+  ServedDemo demo;
+  EXPECT_EQ(demo.post("control", R"({"line": "kill 2"})").status, 200);
+  EXPECT_EQ(demo.get("open?peer=2").status, 503);
+  demo.process.type("start 2\nslack down\n");
+  demo.process.end_input();
+  ASSERT_TRUE(demo.process.read_until("Slack is down")) << demo.process.output();
+  EXPECT_THAT(demo.get("state?user=U0BOB").body, HasSubstr(R"("down":true)"));
+
+  const node::HttpAnswer opened = demo.get("open?peer=2");
+  const node::Url console = node::parse_url(opened.header("location")).value();
+  const std::string_view cookie = opened.header("set-cookie");
+  node::HttpCall session{"GET", "/api/v1/session", {}, ""};
+  session.headers.emplace_back("Cookie", cookie.substr(0, cookie.find(';')));
+  EXPECT_THAT(node::HttpClient(console.host, console.port, Process::kPatience).call(session)->body,
+              HasSubstr("peer-2"));
+
+  demo.process.signal(SIGINT);
+  EXPECT_NE(demo.process.finish(), Process::kStuck);
+  EXPECT_TRUE(tests::no_process_names(demo.folder.path().string()));
 }
 
 TEST(DemoEnd, NoProcessIsLeftAtTheEndOfInput) {

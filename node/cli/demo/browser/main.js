@@ -17,7 +17,7 @@ function content() {
     tourView(),
     h("div.pane-switch", segments("Show", PANES, chosen.pane, (pane) => (chosen.pane = pane))),
     h("div.panes", { class: `showing-${chosen.pane}` }, slackView(), clusterView()),
-    modal && !failure && modalView(modal),
+    modalView(failure ? null : modal),
   ];
 }
 

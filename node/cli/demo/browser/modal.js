@@ -17,6 +17,11 @@ const SAMPLE_PHOTOS = [["", "No sample"], ["beach.jpg", "Beach"], ["siren.jpg", 
  */
 let refused = { hash: "", errors: new Map() };
 let submitting = false;
+/**
+ * The element that had the focus when the modal opened.
+ * @type {Element | null}
+ */
+let opener = null;
 
 /** @param {View} view */
 const inputsOf = (view) =>
@@ -89,7 +94,7 @@ function controlOf({ block_id: name, element, optional }, props) {
   const boxes = (type) => h("div.kit-choices", { ...props, role: "group", class: type },
     options.map(([value, label]) => h("label.check",
       h("input", {
-        type, name, value,
+        type, name, value, required: type === "radio" && !optional,
         /** @param {HTMLInputElement} input */
         hook: (input) => (input.defaultChecked = initial.includes(value)),
       }), label)));
@@ -143,8 +148,20 @@ function inputView(block, index, error) {
       role: error && "alert" }, note));
 }
 
-/** @param {View} view */
+/** The browser returns the focus only from a dialog that is closed, not from one that is removed. */
+function returnFocus() {
+  const element = opener;
+  opener = null;
+  if (element instanceof HTMLElement) queueMicrotask(() => element.focus());
+}
+
+/** @param {View | null} view */
 export function modalView(view) {
+  if (!view) {
+    returnFocus();
+    return null;
+  }
+  opener ??= document.activeElement;
   const errors = refused.hash === view.hash ? refused.errors : new Map();
   // Closing sends nothing to a peer, so it does not take a peer's turn.
   const close = () => reported(act("close", { peer: nextPeer() }));

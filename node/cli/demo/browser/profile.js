@@ -41,8 +41,8 @@ export function openStatusPicker() {
       h("h2", "Set a status"),
       h("div.profile-preview", { role: "status" }, photo(user),
         h("div.grow", h("strong", h("bdi", user.name), " ", statusOf(user)),
-          h("p.muted.small", "Muster changes the name and picture to those paired with the status. ",
-            "Type ", h("code", "/persona"), " to see or add pairs."))),
+          h("p.muted.small", "Your name and picture follow your status. Ann has pairs for the ",
+            "first two. Type ", h("code", "/persona"), " to add your own."))),
       h("div.status-choices", STATUSES.map(({ name, glyph, label }) =>
         button([h("span", { "aria-hidden": true }, glyph), label],
           { "aria-pressed": user.status === `:${name}:`, onclick: () => set(`:${name}:`) }))),

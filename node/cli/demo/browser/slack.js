@@ -66,7 +66,7 @@ export function slackView() {
   return h("section.card.chat", { "aria-label": "Slack", class: down && "down", tabindex: -1 },
     sidebarView(),
     h("div.chat-main",
-      h("div.chat-head", h("h3", place), segments("View", tabs, chosen.tab, openTab)),
+      h("div.chat-head", h("h2", place), segments("View", tabs, chosen.tab, openTab)),
       h("div", { role: "status" }, down && banner("danger", "alert", "Slack is down.",
         "It accepts nothing from users or from Muster. The consoles still work.")),
       chosen.tab === "home" ? homeView() : [messagesView(), composerView(place)]));

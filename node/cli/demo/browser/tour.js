@@ -9,10 +9,9 @@ import { act, choose, control, reported, state, takePeer, until } from "./store.
 /** @param {number} peer */
 const incidentAt = (peer) => state().cluster.peers[peer - 1].incident;
 
-/** Undoes what the user has broken, so that the tour starts from a healthy cluster. */
-async function repair() {
+/** Undoes what the user has broken, for the steps that need a healthy cluster. */
+async function repairCluster() {
   await control("heal");
-  await control("slack up");
   for (const peer of state().cluster.peers) if (!peer.up) await control(`start ${peer.number}`);
 }
 
@@ -22,9 +21,10 @@ const STEPS = [
     title: "Work in Slack",
     text: "Three real peers run Muster, with no leader. Any of them answers a command, and the " +
       "channel gets a pinned board.",
-    action: "Add a task",
+    action: "Send a command",
     async run() {
-      await repair();
+      await repairCluster();
+      await control("slack up");
       await choose({ channel: "", tab: "messages", pane: "slack" });
       await act("type", { text: "/ir add Renew the TLS certificate @bob" });
       await until("the board", () => state().slack.messages.some((each) => each.pinned));
@@ -32,7 +32,7 @@ const STEPS = [
   },
   {
     title: "Slack fails",
-    text: "Slack has an outage. Nobody can type a command, and Muster cannot post.",
+    text: "Nobody can type a command, and Muster cannot post. The peers keep running.",
     action: "Take Slack down",
     run: () => control("slack down"),
   },
@@ -42,6 +42,7 @@ const STEPS = [
       "peers learn of it.",
     action: "Fire the alert",
     async run() {
+      await repairCluster();
       await choose({ pane: "cluster" });
       await control(`alert ${takePeer()} firing`);
       await until("the incident", () => incidentAt(1) && incidentAt(3) && peersAgree());

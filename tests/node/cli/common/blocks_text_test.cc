@@ -32,6 +32,11 @@ TEST(MrkdwnText, ShowsChannelsGroupsDatesAndLinksByTheirLabel) {
             "#ops @dba @here the log 14:39");
 }
 
+TEST(MrkdwnText, ShowsTheAddressOfASignInLink) {
+  EXPECT_EQ(mrkdwn_to_text("<http://host/ui/#/link/user-U1.ab|Open>", {}),
+            "Open: http://host/ui/#/link/user-U1.ab");
+}
+
 TEST(MrkdwnText, EmojiBecomeGlyphsAndUnknownOnesStay) {
   EXPECT_EQ(mrkdwn_to_text(":red_circle: :no_such_thing: 10:30:15", kPlain),
             "🔴 :no_such_thing: 10:30:15");

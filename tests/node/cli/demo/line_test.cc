@@ -66,6 +66,25 @@ TEST(DemoLine, ARemarkMayStandBehindACommand) {
   EXPECT_EQ(parsed<SlackLine>("1> /ir add see  #3 and # 4").text, "add see  #3 and # 4");
 }
 
+TEST(DemoLine, SlackGoesDownAndComesBack) {
+  EXPECT_TRUE(parsed<OutageLine>("slack down").down);
+  EXPECT_FALSE(parsed<OutageLine>(" slack  up \r").down);
+  EXPECT_THAT(refusal("slack"), HasSubstr("slack down or slack up"));
+}
+
+TEST(DemoLine, AnAlertHasAnOptionalStateAndName) {
+  const auto plain = parsed<AlertLine>("alert 2");
+  EXPECT_EQ(plain.peer, 2);
+  EXPECT_TRUE(plain.firing);
+  EXPECT_EQ(plain.name, "HighErrorRate");
+  EXPECT_FALSE(parsed<AlertLine>("alert 1 resolved").firing);
+  EXPECT_EQ(parsed<AlertLine>("alert 1 DiskFull").name, "DiskFull");
+  EXPECT_EQ(parsed<AlertLine>("alert 1 resolved load > 5").name, "load > 5");
+  EXPECT_THAT(refusal("alert"), HasSubstr("say which peer"));
+  EXPECT_THAT(refusal("alert 4"), HasSubstr("is no peer"));
+  EXPECT_THAT(refusal("alert 1 " + std::string(201, 'x')), HasSubstr("at most 200 bytes"));
+}
+
 TEST(DemoLine, LinksAndPeers) {
   EXPECT_EQ(parsed<CutLine>("cut 1 2").pair, std::pair(1, 2));
   EXPECT_EQ(parsed<HealLine>("heal 3 1").pair, std::pair(3, 1));
