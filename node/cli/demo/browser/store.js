@@ -2,7 +2,7 @@
 
 import { sleep, visible } from "../../../console/api/timing.js";
 import { redraw } from "../../../console/ui/dom.js";
-import { toast } from "../../../console/ui/toasts.js";
+import { clearToasts, toast } from "../../../console/ui/toasts.js";
 
 /** @import { State } from "./types.js" */
 
@@ -135,10 +135,11 @@ export function act(action, fields = {}) {
 export const control = (line) => post("control", { line });
 
 /**
- * Shows a failure as a toast. Resolves to whether `work` succeeded.
+ * Shows a failure as a toast, until the next call. Resolves to whether `work` succeeded.
  * @param {Promise<unknown>} work
  */
 export async function reported(work) {
+  clearToasts();
   try {
     await work;
     return true;
