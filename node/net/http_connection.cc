@@ -18,6 +18,8 @@ constexpr std::size_t kOutBytesKept = 64 << 10;  // Larger answers are rare: giv
 constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
 constexpr std::string_view kGiveUp =
     "{\"error\":\"the peer had to start over before it could answer; please try again\"}";
+// The admin route whose answer waits for a change.
+constexpr std::string_view kLongPollPath = "/api/v1/changes";
 
 // The query of an OAuth callback contains the authorization code.
 std::string logged_request_line(const HttpRequest& request) {
@@ -116,9 +118,11 @@ void HttpConnection::begin_exchange() {
   is_head_ = parser_.is_head();
   may_stream_ = parser_.may_stream();
   parser_.reset();
+  request.listener = host_.listener();
+  long_poll_ = request.listener == Listener::kAdmin && request.target.starts_with(kLongPollPath);
+  if (long_poll_ && host_.draining()) return refuse(503, "the peer is stopping; try another one");
   request.exchange = exchange_ = host_.intake().next_exchange();
   request.uuid = uuid_ = host_.intake().next_uuid();
-  request.listener = host_.listener();
   if (host_.logs_requests()) line_ = logged_request_line(request);
   stage_ = Stage::kExchange;
   deadline_ = 0;
@@ -317,9 +321,10 @@ void HttpConnection::on_watched(ExchangeId exchange, error_code error) {
 void HttpConnection::stop() {
   if (stage_ == Stage::kIdle) return close();
   keep_alive_ = false;
-  if (stage_ != Stage::kStream) return;
+  const bool polling = stage_ == Stage::kExchange && exchange_ != ExchangeId{} && long_poll_;
+  if (stage_ != Stage::kStream && !polling) return;
   static_cast<void>(host_.intake().submit(HttpGone{exchange_}));
-  end_stream();
+  give_up();
 }
 
 // Ends the response properly, unless that would mean waiting for a client that does not read.

@@ -68,7 +68,8 @@ class HttpConnection {
   void give_up();  // No Replica will answer it.
 
   void sweep();  // Once a tick.
-  void stop();   // Closes now where nothing is under way, else after the answer.
+  // Closes an idle connection now, and any other after its answer. Ends streams and long polls.
+  void stop();
   void close();
 
   std::size_t place = 0;  // In the server's list.
@@ -118,6 +119,7 @@ class HttpConnection {
   Uuid uuid_;
   std::uint64_t began_ = 0;  // Tick of the exchange.
   std::string line_;         // "POST /slack/commands", only where requests are logged.
+  bool long_poll_ = false;
   bool is_head_ = false;
   bool may_stream_ = false;
   bool keep_alive_ = false;

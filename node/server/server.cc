@@ -225,7 +225,8 @@ crdt::Result<void> Server::listen(const Config& config) {
     return token != nullptr && token->role == AdminRole::kOperator;
   };
   options.trust = {may_import, std::max(config.body_bytes_max, kAdminBodyBytesMax)};
-  options.trust.upload_paths = {"/onboard", "/personas/picture"};
+  options.trust.upload_paths = {"/onboard", "/personas/picture", "/api/v1/alerts/alertmanager",
+                                "/api/v1/alerts/grafana"};
   options.connections_max = kAdminConnectionsMax + AdminStreams::kStreamsMax;
   auto admin = HttpServer::listen(io_, options, *this);
   if (!admin) return admin.error();

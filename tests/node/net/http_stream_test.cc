@@ -47,6 +47,19 @@ TEST_F(HttpStreamTest, ReportsOnlyWhenTheSocketHasTakenEverything) {
   EXPECT_EQ(loop.next<node::StreamDrained>().exchange, exchange);
 }
 
+TEST_F(HttpStreamTest, AStopEndsALongPollAtOnce) {
+  node::HttpServer::Options options;
+  options.address = "127.0.0.1:0";
+  options.listener = node::Listener::kAdmin;
+  loop.on_loop([&] { server = node::HttpServer::listen(loop.io, options, loop).value(); });
+  client.emplace(server->address());
+  client->send("GET /api/v1/changes?version=1 HTTP/1.1\r\nHost: a\r\n\r\n");
+  exchange = loop.next<node::HttpRequest>().exchange;
+  loop.on_loop([&] { server->stop([] {}); });
+  EXPECT_TRUE(client->read_to_end().starts_with("HTTP/1.1 503"));
+  EXPECT_EQ(loop.next<node::HttpGone>().exchange, exchange);
+}
+
 TEST_F(HttpStreamTest, APartCanFollowOneThatIsStillBeingWritten) {
   open({});
   const std::string first(kAboveSocketBuffers, 'a');
