@@ -1,6 +1,7 @@
 #include "slack/features.h"
 
 #include "slack/incident/feature.h"
+#include "slack/incident/webhooks/feature.h"
 #include "slack/install/feature.h"
 #include "slack/persona/feature.h"
 
@@ -19,9 +20,10 @@ Scopes scopes_of(const Features& features) {
 
 }  // namespace
 
-Features make_features() {
+Features make_features(const std::vector<WebhookEndpoint>& webhooks) {
   Features features;
   incident::add_features(features);
+  incident::webhooks::add_features(features, webhooks);
   features.push_back(persona::make_feature());
   features.push_back(install::make_feature(scopes_of(features)));  // Must stay last.
   return features;

@@ -3,12 +3,14 @@
 
 #include <set>
 #include <string_view>
+#include <vector>
 
 #include "slack/feature/feature.h"
 
 namespace slack {
 
-[[nodiscard]] Features make_features();
+// Each webhook endpoint adds a feature.
+[[nodiscard]] Features make_features(const std::vector<WebhookEndpoint>& webhooks = {});
 
 // Returns the OAuth scopes that the app needs for all features.
 [[nodiscard]] Scopes app_scopes();

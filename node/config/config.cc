@@ -63,6 +63,7 @@ class Loader {
     const ConfigReader metrics = root_.object("metrics");
     const ConfigReader spool = root_.object("spool");
     const ConfigReader s3 = root_.object("s3");
+    std::vector<ConfigReader> webhooks = root_.list("webhooks");
     // Before what is in them: all of a section whose name is misspelt would seem to be missing.
     root_.refuse_unknown();
     load_slack_section(slack, files_, config);
@@ -82,6 +83,7 @@ class Loader {
     load_metrics(metrics);
     load_spool(spool);
     if (root_.has("s3")) load_s3_section(s3, files_, config);
+    load_webhooks(std::move(webhooks), files_, config);
   }
 
   void load_retention() {

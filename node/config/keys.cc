@@ -68,6 +68,8 @@ void add_reloadable_keys(std::vector<ConfigKey>& keys) {
   add(
       "admin.public_url", [](auto& c) -> auto& { return c.replica.app.console_url; });
   add(
+      "webhooks", [](auto& c) -> auto& { return c.replica.app.webhooks; });
+  add(
       "limits.body_bytes", [](auto& c) -> auto& { return c.body_bytes_max; });
   add(
       "limits.connections", [](auto& c) -> auto& { return c.connections_max; });

@@ -2,6 +2,8 @@
 // and defers reading secrets to `files`.
 #pragma once
 
+#include <vector>
+
 #include "node/config/config.h"
 #include "node/config/files.h"
 #include "node/config/reader.h"
@@ -15,5 +17,8 @@ void load_peers_section(ConfigReader section, ConfigFiles& files, Config& config
 
 // REQUIRES the names of the peer and the cluster.
 void load_s3_section(ConfigReader section, ConfigFiles& files, Config& config);
+
+// `list` holds the items of the key "webhooks".
+void load_webhooks(std::vector<ConfigReader> list, ConfigFiles& files, Config& config);
 
 }  // namespace node

@@ -5,7 +5,9 @@
 #include <utility>
 
 #include "crdt/base/check.h"
+#include "crdt/base/deadline.h"
 #include "crdt/base/planted.h"
+#include "slack/features.h"
 #include "slack/inbound/http.h"
 #include "slack/inbound/socket_mode.h"
 #include "slack/text/media_type.h"
@@ -43,6 +45,7 @@ Effects answers_of(Effects effects) {
   effects.dials.clear();
   effects.calls.clear();
   effects.pictures.clear();
+  effects.posts.clear();
   return effects;
 }
 
@@ -70,9 +73,20 @@ bool Driver::submit(Event event) {
 
 void Driver::reconfigure(ReplicaConfig config) {
   config.draining = config_.draining;
-  config_ = std::move(config);
-  replica_->reconfigure(config_);
+  constexpr auto kName = &slack::WebhookEndpoint::name;
+  outdated_ = outdated_ || !std::ranges::is_permutation(config.app.webhooks, config_.app.webhooks,
+                                                        {}, kName, kName);
+  config_ = config;
+  if (outdated_) config.reply_hold_max = {};
+  replica_->reconfigure(config);
   queue_.emplace_back(Wake{});
+}
+
+bool Driver::replacement_due(crdt::Instant now) {
+  if (!outdated_) return false;
+  if (!replace_at_) replace_at_ = now + config_.reply_hold_max;
+  keep_earliest(wake_at_, *replace_at_);
+  return now >= *replace_at_;
 }
 
 std::optional<crdt::Instant> Driver::wake_at() const {
@@ -127,7 +141,7 @@ void Driver::run_batch(const crdt::Now& now) {
   performer_.perform(std::move(effects));
   batch_.clear();
   if (read_only()) return;
-  if (new_run) {
+  if (new_run || replacement_due(now.steady)) {
     drop_replica();
     return build(now, Replica::Mode::kReadWrite);
   }
@@ -161,7 +175,15 @@ void Driver::build(const crdt::Now& now, Replica::Mode mode) {
   rng_.fill(seed);
   CHECK(replica_ == nullptr);
   crdt::Transaction& txn = store_.begin();
-  replica_ = std::make_unique<Replica>(config_, seed, now, txn, mode);
+  ReplicaConfig config = config_;
+  if (!config.make_features) {
+    config.make_features = [webhooks = config.app.webhooks] {
+      return slack::make_features(webhooks);
+    };
+  }
+  replica_ = std::make_unique<Replica>(config, seed, now, txn, mode);
+  outdated_ = false;
+  replace_at_.reset();
   wake_at_ = now.steady;
   misled_ = !store_.sound();
   if (mode == Replica::Mode::kReadOnly) {

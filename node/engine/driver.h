@@ -75,6 +75,9 @@ class Driver {
 
   // Reconfigures the current Replica and all later ones, and queues a Wake. See
   // Replica::reconfigure(). REQUIRES that no batch is running.
+  //
+  // A Replica announces its webhook endpoints when a link opens. If their names have changed, it is
+  // therefore replaced, as soon as it has sent the replies that it holds.
   void reconfigure(ReplicaConfig config);
 
   [[nodiscard]] bool idle() const { return queue_.empty(); }
@@ -93,6 +96,7 @@ class Driver {
   void take_batch();
   void build(const crdt::Now& now, Replica::Mode mode);
   void drop_replica();
+  [[nodiscard]] bool replacement_due(crdt::Instant now);
   void probe(const crdt::Now& now);
   Effects step(const crdt::Now& now, crdt::Transaction& txn, const Event& event);
   Effects step_all(const crdt::Now& now, crdt::Transaction& txn, const std::vector<Event>& batch);
@@ -113,7 +117,9 @@ class Driver {
   ExchangeId newest_exchange_;
   std::optional<crdt::Instant> wake_at_;
   std::optional<crdt::Instant> probe_at_;  // Set while read-only.
-  bool misled_ = false;                    // A read failed while the Replica was built.
+  bool outdated_ = false;                  // The Replica has other webhook endpoints than config_.
+  std::optional<crdt::Instant> replace_at_;
+  bool misled_ = false;  // A read failed while the Replica was built.
 };
 
 }  // namespace node

@@ -7,20 +7,14 @@
 #include <cstdint>
 #include <utility>
 
-#include "crdt/base/number_in.h"
 #include "node/net/host_port.h"
+#include "node/os/clock.h"
 #include "slack/feature/picture.h"
 #include "slack/outbound/api_body.h"
 #include "slack/outbound/web_api.h"
 
 namespace node {
 namespace {
-
-std::chrono::seconds retry_after_of(const HttpAnswer& answer) {
-  constexpr std::int64_t kDaySeconds = 86'400;
-  const auto seconds = crdt::number_in<std::int64_t>(answer.header("retry-after"));
-  return std::chrono::seconds(std::clamp<std::int64_t>(seconds.value_or(0), 0, kDaySeconds));
-}
 
 crdt::WallTime response_date(const HttpAnswer& answer) {
   constexpr std::int64_t kYear10000 = 253'402'300'800;  // Far below what WallTime can hold.
@@ -92,7 +86,7 @@ void SlackClient::call(ApiCall call) {
       return on_answer_({.call = id, .unsent = result.error().unsent()}, result.error().message);
     on_answer_({.call = id,
                 .status = result->status,
-                .retry_after = retry_after_of(*result),
+                .retry_after = retry_after_of(*result, read_clock().wall),
                 .body = std::move(result->body),
                 .date = response_date(*result)},
                {});

@@ -1,8 +1,13 @@
 #include "node/net/web_request.h"
 
+#include <curl/curl.h>
+
 #include <strings.h>
+#include <cstdint>
 
 #include <algorithm>
+
+#include "crdt/base/number_in.h"
 
 namespace node {
 namespace {
@@ -59,6 +64,17 @@ std::string_view HttpAnswer::header(std::string_view name) const {
     if (key == name) return value;
   }
   return {};
+}
+
+std::chrono::seconds retry_after_of(const HttpAnswer& answer, crdt::WallTime now) {
+  constexpr std::int64_t kDaySeconds = 86'400;
+  const std::string text(answer.header("retry-after"));
+  auto seconds = crdt::number_in<std::int64_t>(text);
+  if (!seconds) {
+    const auto unix_now = std::chrono::floor<std::chrono::seconds>(now.time_since_epoch());
+    seconds = curl_getdate(text.c_str(), nullptr) - unix_now.count();  // Negative if invalid.
+  }
+  return std::chrono::seconds(std::clamp<std::int64_t>(*seconds, 0, kDaySeconds));
 }
 
 }  // namespace node

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "crdt/base/instant.h"
 #include "crdt/base/result.h"
 
 namespace node {
@@ -73,6 +74,10 @@ struct HttpAnswer {
   // The first header with this lower-case name; empty if there is none.
   [[nodiscard]] std::string_view header(std::string_view name) const;
 };
+
+// Reads the Retry-After header, which holds seconds or a date. Returns at most a day, and zero if
+// the header is missing or invalid.
+[[nodiscard]] std::chrono::seconds retry_after_of(const HttpAnswer& answer, crdt::WallTime now);
 
 struct WebFailure {
   enum class Kind {

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "node/os/clock.h"
+#include "slack/incident/webhooks/feature.h"
+#include "slack/incident/webhooks/sender.h"
 
 namespace node {
 namespace {
@@ -30,7 +32,7 @@ PictureOptions::S3Download s3_picture_source(boost::asio::io_context& io, S3Clie
 crdt::Result<std::unique_ptr<OutboundServices>> OutboundServices::open(boost::asio::io_context& io,
                                                                        const Config& config,
                                                                        Intake& intake, Log& log) {
-  std::unique_ptr<OutboundServices> services(new OutboundServices(intake, log));
+  std::unique_ptr<OutboundServices> services(new OutboundServices(io, intake, log));
   services->bot_token_ = config.slack_api.token;
   if (config.s3) {
     auto s3 = S3Client::open(io, *config.s3);
@@ -74,6 +76,19 @@ crdt::Result<void> OutboundServices::open_pictures(boost::asio::io_context& io,
   return {};
 }
 
+// It has room for the requests of all endpoints, so that a slow one delays no other.
+PostClient& OutboundServices::post_client() {
+  if (posts_) return *posts_;
+  const auto trust = TlsTrust::load();
+  if (!trust) log_.write(Level::kError, "webhooks cannot use HTTPS: " + trust.error().message);
+  constexpr std::size_t kActiveMax =
+      slack::incident::webhooks::kEndpointsMax * slack::incident::webhooks::kRequestsInFlightMax;
+  posts_ = std::make_unique<PostClient>(
+      io_, trust ? *trust : TlsTrust(), kActiveMax,
+      [this](PostAnswer answer) { static_cast<void>(intake_.submit(std::move(answer))); });
+  return *posts_;
+}
+
 void OutboundServices::reconfigure(const Config& config) {
   bot_token_ = config.slack_api.token;
   telemetry_->reconfigure(config.telemetry);
@@ -89,6 +104,7 @@ void OutboundServices::perform(Effects& effects) {
     if (call.token.empty()) call.token = bot_token_;
     pictures_->call(std::move(call));
   }
+  for (PostCall& call : effects.posts) post_client().call(std::move(call));
   telemetry_->record(effects.samples);
 }
 

@@ -1,5 +1,5 @@
 // The services through which a peer reaches systems outside the cluster: Slack's Web API, picture
-// sources, and S3 with the telemetry that is exported to it.
+// sources, webhook endpoints, and S3 with the telemetry that is exported to it.
 //
 // Use them only on the loop's thread. The loop must not run after they are destroyed.
 #pragma once
@@ -12,6 +12,7 @@
 
 #include "node/config/config.h"
 #include "node/core/intake.h"
+#include "node/net/post_client.h"
 #include "node/net/slack_client.h"
 #include "node/picture/service.h"
 #include "node/s3/client.h"
@@ -29,19 +30,22 @@ class OutboundServices {
   // Adopts the bot token and the telemetry settings.
   void reconfigure(const Config& config);
 
-  // Consumes the calls, pictures and samples of `effects`.
+  // Consumes the calls, pictures, posts and samples of `effects`.
   void perform(Effects& effects);
 
   [[nodiscard]] const Telemetry& telemetry() const { return *telemetry_; }
 
  private:
-  OutboundServices(Intake& intake, Log& log) : intake_(intake), log_(log) {}
+  OutboundServices(boost::asio::io_context& io, Intake& intake, Log& log)
+      : io_(io), intake_(intake), log_(log) {}
 
   [[nodiscard]] crdt::Result<void> open_slack(boost::asio::io_context& io, const Config& config);
   [[nodiscard]] crdt::Result<void> open_pictures(boost::asio::io_context& io, const Config& config);
+  [[nodiscard]] PostClient& post_client();
   void on_slack_answer(ApiAnswer answer, std::string_view why_lost);
   void record(const slack::Sample& sample) { telemetry_->record({&sample, 1}); }
 
+  boost::asio::io_context& io_;
   Intake& intake_;
   Log& log_;
   std::string bot_token_;         // For calls that have no token of their own.
@@ -49,6 +53,7 @@ class OutboundServices {
   std::unique_ptr<Telemetry> telemetry_;
   std::unique_ptr<SlackClient> slack_;  // Null unless ReplicaConfig::slack_calls is set.
   std::unique_ptr<PictureService> pictures_;
+  std::unique_ptr<PostClient> posts_;  // Null until the first post.
   std::map<ApiCallId, crdt::Instant> slack_call_starts_;
 };
 

@@ -23,6 +23,7 @@
 #include "node/cli/diagnose/doctor_reload.h"
 #include "node/cli/diagnose/doctor_slack.h"
 #include "node/cli/diagnose/doctor_socket.h"
+#include "node/cli/diagnose/doctor_webhooks.h"
 #include "node/config/config.h"
 #include "node/config/local_access.h"
 #include "node/core/version.h"
@@ -235,6 +236,8 @@ class Examination {
       if (!status_.is_object()) refused(*client, crdt::Error("what answers there is no peer"));
       const auto metrics = client->call("GET", "/metrics");
       if (metrics) take(judge_socket_mode(metrics->body));
+      const auto webhooks = client->call("GET", "/api/v1/webhooks");
+      if (webhooks) take(judge_webhooks(webhooks->body));
     }
   }
 
