@@ -44,14 +44,13 @@ bool wait_for(Look look) {
 }
 
 constexpr std::string_view kPeer = "peer-";
+constexpr std::string_view kConsolePart = "frontend console";  // It ends the file.
 
 std::string name_of(int peer) { return std::string(kPeer) + std::to_string(peer); }
 
-}  // namespace
-
-std::string adapt_to_test(const std::string& text, const std::vector<std::uint16_t>& peers,
-                          std::uint16_t port, std::uint16_t stats_port) {
-  using node::cli::loopback_address;
+// Replaces the servers of the one backend in `text`.
+std::string with_servers(const std::string& text, const std::vector<std::uint16_t>& peers,
+                         bool cookies) {
   std::string kept;
   for (const std::string& line : split(text, '\n')) {
     const std::size_t start = std::min(line.find_first_not_of(' '), line.size());
@@ -60,14 +59,31 @@ std::string adapt_to_test(const std::string& text, const std::vector<std::uint16
         rest.starts_with("server ") || rest.starts_with("user ") || rest.starts_with("group ");
     if (!of_one_machine) kept += line + "\n";
   }
-  replace(kept, "log /dev/log", "log stdout format raw");
-  replace(kept, "bind :80\n", "bind " + loopback_address(port) + "\n");
   replace(kept, "inter 1s fastinter 250ms downinter 500ms",
           "inter 200ms fastinter 100ms downinter 200ms");
   for (std::size_t i = 0; i < peers.size(); ++i) {
-    kept += "    server " + name_of(static_cast<int>(i) + 1) + " " + loopback_address(peers[i]);
-    kept += "\n";
+    const std::string name = name_of(static_cast<int>(i) + 1);
+    kept += "    server " + name + " " + node::cli::loopback_address(peers[i]);
+    kept += cookies ? " cookie " + name + "\n" : "\n";
   }
+  return kept;
+}
+
+std::string adapt_console(const std::string& text, const Balancer::Console& console) {
+  std::string kept = with_servers(text.substr(text.find(kConsolePart)), console.admin_ports, true);
+  replace(kept, "bind :8443", "bind " + node::cli::loopback_address(console.port));
+  replace(kept, "/etc/haproxy/muster.pem", console.certificate);
+  return kept;
+}
+
+}  // namespace
+
+std::string adapt_to_test(const std::string& text, const std::vector<std::uint16_t>& peers,
+                          std::uint16_t port, std::uint16_t stats_port) {
+  using node::cli::loopback_address;
+  std::string kept = with_servers(text.substr(0, text.find(kConsolePart)), peers, false);
+  replace(kept, "log /dev/log", "log stdout format raw");
+  replace(kept, "bind :80\n", "bind " + loopback_address(port) + "\n");
   return kept + "frontend statistics\n    bind " + loopback_address(stats_port) +
          "\n    stats enable\n    stats uri /\n";
 }
@@ -79,7 +95,8 @@ std::string Balancer::missing() {
 crdt::Result<std::unique_ptr<Balancer>> Balancer::start(const std::vector<std::uint16_t>& peers,
                                                         int listening,
                                                         const std::filesystem::path& folder,
-                                                        Channels channels) {
+                                                        Channels channels,
+                                                        const std::optional<Console>& console) {
   const auto file = node::read_text_file(tests::source_dir() + "/node/deploy/haproxy.cfg");
   if (!file) return file.error();
   const auto ports = node::cli::free_loopback_ports(2);
@@ -87,12 +104,14 @@ crdt::Result<std::unique_ptr<Balancer>> Balancer::start(const std::vector<std::u
   const std::string config = folder / "haproxy.cfg";
   std::string text = file->text;
   if (channels == Channels::kScatter) replace(text, "stick on var(txn.channel)", "");
-  std::ofstream(config) << adapt_to_test(text, peers, (*ports)[0], (*ports)[1]);
+  std::ofstream(config) << adapt_to_test(text, peers, (*ports)[0], (*ports)[1])
+                        << (console ? adapt_console(text, *console) : "");
   auto process =
       node::cli::ChildProcess::start({kProgram, "-db", "-f", config}, folder / "haproxy.log");
   if (!process) return process.error();
   std::unique_ptr<Balancer> balancer(
       new Balancer((*ports)[0], (*ports)[1], static_cast<int>(peers.size()), std::move(*process)));
+  if (console) balancer->backend_ = "admin";
   bool up = true;
   for (int peer = 1; peer <= listening; ++peer) up = up && balancer->wait_until(peer, true);
   if (up) return balancer;
@@ -107,7 +126,7 @@ std::string Balancer::ask(const std::string& server, const std::string& column) 
   const std::vector<std::string> lines = split(answer->body, '\n');
   for (const std::string& line : lines) {
     const std::vector<std::string> fields = split(line, ',');
-    if (fields.size() < 2 || fields[0] != "muster" || fields[1] != server) continue;
+    if (fields.size() < 2 || fields[0] != backend_ || fields[1] != server) continue;
     const std::vector<std::string> names = split(lines.front(), ',');
     for (std::size_t i = 0; i < std::min(names.size(), fields.size()); ++i) {
       if (names[i] == column) return fields[i];

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,14 +23,21 @@ class Balancer {
  public:
   enum class Channels { kStick, kScatter };  // Whether the file keeps its "stick on".
 
+  // What the frontend for the console needs.
+  struct Console {
+    std::vector<std::uint16_t> admin_ports;
+    std::filesystem::path certificate;  // With its key.
+    std::uint16_t port = 0;
+  };
+
   // Empty where HAProxy is there.
   [[nodiscard]] static std::string missing();
 
   // Of peers by their ports for Slack's requests, which they keep; they count from 1. Those up to
-  // `listening` listen already.
+  // `listening` listen already. With `console`, the methods below describe its backend.
   [[nodiscard]] static crdt::Result<std::unique_ptr<Balancer>> start(
       const std::vector<std::uint16_t>& peers, int listening, const std::filesystem::path& folder,
-      Channels channels = Channels::kStick);
+      Channels channels = Channels::kStick, const std::optional<Console>& console = {});
 
   [[nodiscard]] std::uint16_t port() const { return port_; }
 
@@ -54,10 +62,11 @@ class Balancer {
   std::uint16_t port_;
   std::uint16_t stats_port_;
   int peers_;
+  std::string backend_ = "muster";
   node::cli::ChildProcess process_;
 };
 
-// node/deploy/haproxy.cfg with the servers and addresses of a test.
+// The part of node/deploy/haproxy.cfg for Slack, with the servers and addresses of a test.
 [[nodiscard]] std::string adapt_to_test(const std::string& text,
                                         const std::vector<std::uint16_t>& peers, std::uint16_t port,
                                         std::uint16_t stats_port);

@@ -1,0 +1,100 @@
+// The console and the API behind the real HAProxy over TLS, with curl as the browser.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "node/cli/harness/loopback_port.h"
+#include "node/os/text_file.h"
+#include "slack/text/ascii.h"
+#include "tests/cluster/balancer.h"
+#include "tests/cluster/cluster.h"
+
+namespace {
+
+struct ConsoleBehindTls : testing::Test {
+  void SetUp() override {
+    if (!tests::Balancer::missing().empty()) GTEST_SKIP() << tests::Balancer::missing();
+    ASSERT_EQ(cluster.problem(), "");
+    tests::Process openssl({"/usr/bin/openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt",
+                            "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=muster", "-addext",
+                            "subjectAltName=IP:127.0.0.1", "-out", pem, "-keyout", pem});
+    ASSERT_EQ(openssl.finish(), 0) << openssl.output();
+    tests::Balancer::Console console{{}, pem, node::cli::free_loopback_ports(1).value().front()};
+    std::vector<std::uint16_t> slack_ports;
+    for (int peer = 1; peer <= 3; ++peer) {
+      slack_ports.push_back(cluster.peers().slack_port(peer));
+      console.admin_ports.push_back(cluster.peers().admin_port(peer));
+    }
+    origin = "https://" + node::cli::loopback_address(console.port);
+    auto started = tests::Balancer::start(slack_ports, 3, scratch.path(),
+                                          tests::Balancer::Channels::kStick, console);
+    ASSERT_TRUE(started) << started.error().message;
+    proxy = std::move(*started);
+    const auto file = node::read_text_file(cluster.peers().folder_of(1) / "store/operator.token");
+    token = slack::trim(file.value().text);
+  }
+
+  // Returns the response's head and body.
+  [[nodiscard]] std::string fetch(const std::string& path,
+                                  std::vector<std::string> words = {}) const {
+    const std::string jar = scratch.path() / "cookies";
+    words.insert(words.begin(), {"/usr/bin/curl", "-sSi", "--noproxy", "*", "--path-as-is",
+                                 "--cacert", pem, "-b", jar, "-c", jar, origin + path});
+    tests::Process curl(words);
+    EXPECT_EQ(curl.finish(), 0) << curl.output();
+    return curl.output();
+  }
+
+  static int peer_of(const std::string& response) {
+    const std::string name = "x-muster-peer: ";
+    const std::size_t at = response.find(name);
+    return at == std::string::npos ? 0
+                                   : tests::Balancer::peer_named(response.substr(at + name.size()));
+  }
+
+  tests::Cluster cluster;
+  tests::TemporaryFolder scratch;
+  std::string pem = scratch.path() / "muster.pem";
+  std::string origin;
+  std::string token;
+  std::unique_ptr<tests::Balancer> proxy;
+};
+
+TEST_F(ConsoleBehindTls, PublishesOnlyTheConsoleAndKeepsASessionThroughTheLossOfItsPeer) {
+  using testing::ContainsRegex;
+  using testing::StartsWith;
+  const std::string bearer = "Authorization: Bearer " + token;
+  for (const char* path : {"/status", "/readyz", "/uix", "/api/v1", "//status", "/ui/../status",
+                           "/api/v1/../../status", "/api/v1/%2e%2E/.%2e/status", "/ui/..%2fstatus",
+                           "/ui/..\\status", "/ui/.."}) {
+    const std::string response = fetch(path, {"-H", bearer});
+    EXPECT_THAT(response, StartsWith("HTTP/2 404")) << path;
+    EXPECT_EQ(peer_of(response), 0) << path << " reached a peer";
+  }
+  EXPECT_THAT(fetch("/"), testing::HasSubstr("location: /ui/"));
+  EXPECT_THAT(fetch("/api/v1/session", {"--http1.1"}), StartsWith("HTTP/1.1 401"));
+
+  // The browser is now tied to a peer. A local token works only there.
+  const std::string page = fetch("/ui/");
+  ASSERT_THAT(page, StartsWith("HTTP/2 200"));
+  const int first = peer_of(page);
+  const auto own = node::read_text_file(cluster.peers().folder_of(first) / "store/operator.token");
+  const std::string body = nlohmann::json{{"token", own.value().text}}.dump();
+  for (const std::string& header : {std::string("Accept: */*"), "Origin: " + origin}) {
+    const std::string response =
+        fetch("/api/v1/session", {"-H", "X-Muster-CSRF: 1", "-H", header, "--json", body});
+    ASSERT_THAT(response, StartsWith("HTTP/2 200"));
+    EXPECT_THAT(response, ContainsRegex("set-cookie: [^\r]*HttpOnly; SameSite=Strict; Secure\r"));
+  }
+  for (int i = 0; i < 3; ++i) EXPECT_EQ(peer_of(fetch("/api/v1/session")), first);
+
+  ASSERT_EQ(cluster.settle(), "");
+  cluster.peers().kill(first);
+  const std::string moved = fetch("/api/v1/session");
+  EXPECT_THAT(moved, StartsWith("HTTP/2 200"));
+  EXPECT_NE(peer_of(moved), first);
+  EXPECT_THAT(moved, ContainsRegex("set-cookie: muster_peer=[^\r]*HttpOnly; Secure"));
+  EXPECT_TRUE(proxy->wait_until(first, false));
+  for (int i = 0; i < 3; ++i) EXPECT_EQ(peer_of(fetch("/api/v1/session")), peer_of(moved));
+}
+
+}  // namespace
