@@ -1,11 +1,10 @@
 #include "node/net/web_request.h"
 
 #include <curl/curl.h>
-
 #include <strings.h>
-#include <cstdint>
 
 #include <algorithm>
+#include <cstdint>
 
 #include "crdt/base/number_in.h"
 

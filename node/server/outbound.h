@@ -12,10 +12,10 @@
 
 #include "node/config/config.h"
 #include "node/core/intake.h"
-#include "node/net/post_client.h"
 #include "node/net/slack_client.h"
 #include "node/picture/service.h"
 #include "node/s3/client.h"
+#include "node/server/post_client.h"
 #include "node/telemetry/telemetry.h"
 
 namespace node {

@@ -1,4 +1,4 @@
-#include "node/net/post_client.h"
+#include "node/server/post_client.h"
 
 #include <utility>
 
