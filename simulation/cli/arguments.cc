@@ -29,6 +29,7 @@ const std::vector<Clash>& clashes() {
         "--store", "--personas", "--incidents", "--models"},
        "the plan in the file says it"},
       {"--hours", {"--minutes"}, "both say how long a run is"},
+      {"--webhooks", {"--replay"}, "the plan in the file says it"},
       {"--for", {"--seeds"}, "both say when to stop"},
       {"--html", {"--seeds", "--for"}, "a page shows one run"},
       {"--shrink",
@@ -113,6 +114,7 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
   const auto store = parse_store(arguments.store);
   if (!store) return store.error();
   options.store = *store;
+  options.webhooks = arguments.webhooks;
   // Whoever names faults wants to see them.
   request.exactly = arguments.faults.find("default") == std::string::npos &&
                     arguments.faults != "all" && !arguments.faults.starts_with("-");
@@ -144,6 +146,7 @@ std::string replay_line(const Arguments& arguments, std::uint64_t seed) {
   const Arguments usual;
   if (arguments.nodes != usual.nodes) line += " --nodes " + std::to_string(arguments.nodes);
   if (arguments.members > 0) line += " --members " + std::to_string(arguments.members);
+  if (arguments.webhooks > 0) line += " --webhooks " + std::to_string(arguments.webhooks);
   if (arguments.personas) line += " --personas " + std::to_string(*arguments.personas);
   if (arguments.incidents) line += " --incidents " + std::to_string(*arguments.incidents);
   if (arguments.models) line += " --models " + std::to_string(*arguments.models);

@@ -291,6 +291,8 @@ void add_options(CLI::App& app, Arguments& to) {
   app.add_option("--members", to.members,
                  "operators run the cluster, and so many nodes belong to it at first")
       ->check(CLI::Range(kMembersMin, kNodesMax));
+  app.add_option("--webhooks", to.webhooks, "endpoints that must get every event; default: 0")
+      ->check(CLI::Range(std::uint64_t{0}, kWebhooksMax));
   app.add_option("--personas", to.personas, "users of the persona workload; default: by seed")
       ->check(CLI::Range(std::uint64_t{0}, kPersonasMax));
   app.add_option("--incidents", to.incidents, "channels of the incident workload; default: by seed")

@@ -393,6 +393,10 @@ void Cluster::perform(Node& node, node::Effects&& effects) {
     note(node, "fetches a picture", call.job.source);
     api_.fetch(node.index, std::move(call), on_answer);
   }
+  for (node::PostCall& call : effects.posts) {
+    note(node, "posts a webhook", call.request.body);
+    webhooks_.post(std::move(call), on_answer);
+  }
   for (node::Notice& notice : effects.notices) {
     note(node, "notes", notice.text);
     if (notice.text.starts_with("caught up")) coverage_.reach(Mark::kCaughtUp);

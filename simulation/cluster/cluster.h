@@ -20,6 +20,7 @@
 #include "node/engine/driver.h"
 #include "simulation/cluster/api_network.h"
 #include "simulation/cluster/network.h"
+#include "simulation/cluster/webhook_receiver.h"
 #include "simulation/core/coverage.h"
 #include "simulation/core/node_clock.h"
 #include "simulation/core/scheduler.h"
@@ -58,6 +59,7 @@ class Cluster final : private NetworkUser {
   [[nodiscard]] Network& network() { return network_; }
   [[nodiscard]] const Network& network() const { return network_; }
   [[nodiscard]] ApiNetwork& api() { return api_; }
+  [[nodiscard]] const WebhookReceiver& webhooks() const { return webhooks_; }
   [[nodiscard]] Disk& disk(NodeIndex node);
   [[nodiscard]] NodeClock& clock(NodeIndex node);
   // For reading between two batches, down or not. REQUIRES that the caller aborts. Throws where a
@@ -175,6 +177,7 @@ class Cluster final : private NetworkUser {
   Storage storage_;
   Network network_;
   ApiNetwork api_;
+  WebhookReceiver webhooks_{options_, scheduler_};
   std::vector<std::unique_ptr<Node>> nodes_;
   std::uint64_t next_exchange_ = 1;
   std::size_t queue_max_ = 0;

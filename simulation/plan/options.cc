@@ -103,6 +103,7 @@ void for_each_option(Subject& options, Field field) {
   field("burst_percent", options.burst_percent);
   field("pressed_percent", options.pressed_percent);
   duration("keep_us", options.keep);
+  if (!std::is_const_v<Subject> || options.webhooks > 0) field("webhooks", options.webhooks);
   field("mesh_max", options.mesh_max);
   field("slack_calls", options.slack_calls);
   if (!std::is_const_v<Subject> || options.incidents > 0) field("incidents", options.incidents);
@@ -116,6 +117,7 @@ void for_each_option(Subject& options, Field field) {
 
 bool in_range(const Options& options) {
   const bool founded = options.members == 0 || options.members >= kMembersMin;
+  if (options.webhooks > kWebhooksMax) return false;
   return options.nodes >= 1 && options.nodes <= kNodesMax && founded &&
          options.members <= options.nodes && options.length <= kLengthMax &&
          options.command_every > 0us && options.fault_every > 0us && options.people > 0 &&

@@ -129,6 +129,7 @@ struct Options {
   Duration keep{};
   std::uint64_t mesh_max = 32;  // Of more nodes, each links with a few (gossip/protocol/config.h).
   std::uint64_t slack_calls = 1;  // Whether nodes have a token for Slack's Web API; 0 or 1.
+  std::uint64_t webhooks = 0;     // Endpoints that get the events of the other workloads.
   std::uint64_t personas = 0;  // Users of the persona workload. The next three need at least one.
   std::uint64_t persona_queue = 10;       // The size of the queue and of the dead-letter queue.
   std::uint64_t event_fault_percent = 0;  // Of Slack's events: delayed, duplicated or lost.
@@ -142,7 +143,8 @@ struct Options {
   bool operator==(const Options&) const = default;
 };
 
-inline constexpr std::uint64_t kNodesMax = 26;  // A letter each, and gossip's own limit is 33.
+inline constexpr std::uint64_t kNodesMax = 26;    // A letter each, and gossip's own limit is 33.
+inline constexpr std::uint64_t kWebhooksMax = 4;  // More would only repeat the same work.
 // Of a roster: one keeps its disk and stays, and somebody else has what people are told is stored.
 inline constexpr std::uint64_t kMembersMin = 2;
 inline constexpr std::uint64_t kPersonasMax =

@@ -5,6 +5,7 @@
 #include "gossip/crypto/node_signature.h"
 #include "gossip/roster/entry.h"
 #include "simulation/core/dice.h"
+#include "simulation/plan/webhooks.h"
 #include "slack/fake/core/setup.h"
 
 namespace simulation {
@@ -131,6 +132,7 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   gossip.cluster_secret = setup.cluster_secret;
   if (!setup.operators.empty()) gossip.address = name_of(node);
   if (options.personas > 0) enable_personas(options, config);
+  config.app.webhooks = webhook_endpoints(options);
   if (options.keep == 0us) return config;
   config.retention.keep = duration_cast<std::chrono::seconds>(options.keep);
   config.retention.step = kHorizonStep;

@@ -18,6 +18,7 @@
 #include "simulation/disk/journaled_disk.h"
 #include "simulation/disk/lmdb_disk.h"
 #include "simulation/incident/audit.h"
+#include "simulation/incident/webhook_checks.h"
 #include "simulation/run/bounds.h"
 #include "simulation/run/diagram_watch.h"
 #include "simulation/run/liars.h"
@@ -94,6 +95,7 @@ class Runner {
     if (good()) check_models();
     if (good()) persona_audit_.run();
     if (good()) check_incidents();
+    if (good()) check_webhooks();
     if (good()) show_boards();
     if (good()) converge();
     if (good()) be_quiet();
@@ -222,6 +224,13 @@ class Runner {
 
   void check_models() {
     models_.audit(core(), [this](Duration time) { pass(time); });
+  }
+
+  void check_webhooks() {
+    const auto wait = [this](Duration time) { pass(time); };
+    const bool whole = nothing_lost() && operators_.forced_out().empty();
+    const auto failure = audit_webhooks(plan_, cluster_, core().front(), whole, wait);
+    if (failure) fail(failure->kind, failure->property, failure->detail);
   }
 
   // Every channel soon shows what its document says, in one message.

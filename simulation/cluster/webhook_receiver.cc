@@ -1,0 +1,37 @@
+#include "simulation/cluster/webhook_receiver.h"
+
+#include <utility>
+
+namespace simulation {
+namespace {
+
+constexpr Duration kWebhookTimeout = 15s;  // As node/server/post_client.h.
+
+}  // namespace
+
+void WebhookReceiver::post(node::PostCall call, std::function<void(node::PostAnswer)> on_answer) {
+  const Time now = scheduler_.now();
+  const std::uint64_t fate = now < faults_until_ ? dice_.below(100) : 100;
+  if (fate == 0) down_until_ = now + dice_.between(5s, 40s);
+  slack::WebPostResult result{204};
+  Duration delay = dice_.between(2ms, 80ms);
+  const bool down = now < down_until_;
+  const bool lost = !down && (fate == 1 || fate == 2);  // After the endpoint has processed it.
+  if (down) {
+    result = {.error = "connection refused"};
+  } else if (lost) {
+    result = {.error = "no answer in time"};
+    delay = kWebhookTimeout;
+  } else if (fate == 3) {
+    result = {429, 3s};
+  } else if (fate < 12) {
+    result = {500};
+  }
+  requests_.push_back({std::move(call.request.url), call.request.headers.at(0).second,
+                       std::move(call.request.body), lost || result.status == 204,
+                       result.status != 0});
+  scheduler_.after(delay, [answer = node::PostAnswer{call.call, std::move(result)},
+                           on_answer = std::move(on_answer)] { on_answer(answer); });
+}
+
+}  // namespace simulation
