@@ -39,8 +39,8 @@ class Client {
                                     std::string_view line, const std::string& channel = "C1");
 
   // Presses the first button whose label, action_id, value or "BLOCK_INDEX/action_id" equals
-  // `button`. `message` is JSON: ChannelMessage::blocks, or the response to a command. A response is
-  // first added to the channel as an ephemeral message, so that the app can replace it.
+  // `button`. `message` is JSON: ChannelMessage::blocks, or the response to a command. A response
+  // is first added to the channel as an ephemeral message, so that the app can replace it.
   [[nodiscard]] crdt::Result<std::string> press(crdt::WallTime now, const std::string& user,
                                                 std::string_view message, std::string_view button,
                                                 const std::string& channel = "C1");

@@ -32,7 +32,7 @@ class LineInput {
   // once interrupted.
   [[nodiscard]] std::optional<std::string> next(const std::string& prompt = "");
 
-  // From now on, calls `work` every few milliseconds during each wait. It must not call this object.
+  // Calls `work` every few milliseconds during each wait. It must not call this object.
   void while_waiting(std::function<void()> work) { work_ = std::move(work); }
 
   // Sleeps. False, at once, when interrupted.

@@ -28,7 +28,8 @@ function agreement() {
 /** @param {Peer} peer */
 function knowledge({ up, incident }) {
   if (!up) return "Down";
-  return incident ? `${plural(incident.total_tasks, "task")} · ${incident.title}` : "No open incident";
+  if (!incident) return "No open incident";
+  return `${plural(incident.total_tasks, "task")} · ${incident.title}`;
 }
 
 /** @param {Peer} peer */

@@ -148,7 +148,7 @@ function inputView(block, index, error) {
       role: error && "alert" }, note));
 }
 
-/** The browser returns the focus only from a dialog that is closed, not from one that is removed. */
+/** The browser returns the focus from a closed dialog, but not from a removed one. */
 function returnFocus() {
   const element = opener;
   opener = null;

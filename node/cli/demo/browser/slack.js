@@ -55,14 +55,16 @@ function openTab(tab) {
 function homeView() {
   const { home } = state().slack;
   return h("div.chat-scroll.app-home", { tabindex: 0, role: "region", "aria-label": "Home" },
-    home ? blocksView(home.blocks, "home") : empty("info", "Nothing here yet", "Muster fills this."));
+    home ? blocksView(home.blocks, "home")
+      : empty("info", "Nothing here yet", "Muster has not published this tab."));
 }
 
 export function slackView() {
   const { channels, channel: id, down } = state().slack;
   const channel = channels.find((each) => each.id === id);
   const place = channel?.direct ? "Muster" : `#${channel?.name}`;
-  const tabs = [["messages", "Messages"], channel?.direct ? ["home", "Home"] : ["pinned", "Pinned"]];
+  const other = channel?.direct ? ["home", "Home"] : ["pinned", "Pinned"];
+  const tabs = [["messages", "Messages"], other];
   return h("section.card.chat", { "aria-label": "Slack", class: down && "down", tabindex: -1 },
     sidebarView(),
     h("div.chat-main",
