@@ -5,6 +5,8 @@
 namespace slack::incident::alerts {
 namespace {
 
+constexpr std::chrono::hours kLateDeliveryMax{1};  // Covers group_interval and retries.
+
 bool was_aware_of(const Episode& episode, const Episode& other) {
   return std::ranges::any_of(other.slots, [&](const std::string& slot) {
     return episode.record.known.find(slot) != std::string::npos;
@@ -20,6 +22,11 @@ bool closure_extends_to(const Episode& episode, const Episode& other) {
 }
 
 }  // namespace
+
+bool may_be_late(const Episode& episode, const FiringId& id, crdt::WallTime now) {
+  const crdt::WallTime recently = now - kLateDeliveryMax;
+  return episode.closed_at > recently && id.start >= std::min(episode.record.start, recently);
+}
 
 bool covers(const Episode& episode, const FiringId& id, bool accepts_late) {
   const auto listed = episode.firings.find(id);

@@ -1,15 +1,13 @@
 // The rules that assign firings to episodes. docs/alerts.md states them for operators.
 #pragma once
 
-#include <chrono>
-
 #include "slack/incident/alerts/group.h"
 
 namespace slack::incident::alerts {
 
-// How long after an incident closed the first delivery of an earlier alert still counts as late.
-// It covers group_interval and retries. A later one was probably silenced, and needs attention.
-inline constexpr std::chrono::hours kLateDeliveryMax{1};
+// Whether the first delivery of an alert, at `now`, can have been delayed past the episode's end.
+// Otherwise the alert was probably silenced until now, and needs attention.
+[[nodiscard]] bool may_be_late(const Episode& episode, const FiringId& id, crdt::WallTime now);
 
 // Whether the episode accounts for the firing, so that no new incident is needed. With
 // `accepts_late`, a closed episode also accounts for unknown alerts that began before it closed.

@@ -66,9 +66,7 @@ class BatchIntake {
   Episode* episode_covering(const FiringId& id) {
     Episode* found = nullptr;
     for (Episode& episode : recorder_.group().episodes) {
-      const bool recent =
-          episode.closed_at && recorder_.now() - *episode.closed_at < kLateDeliveryMax;
-      if (!covers(episode, id, recent)) continue;
+      if (!covers(episode, id, may_be_late(episode, id, recorder_.now()))) continue;
       if (found == nullptr || episode.firings.contains(id)) found = &episode;
     }
     return found;
