@@ -26,8 +26,9 @@ const std::vector<Clash>& clashes() {
   static const std::vector<Clash> kClashes{
       {"--replay",
        {"--seed", "--seeds", "--for", "--minutes", "--hours", "--nodes", "--members", "--faults",
-        "--store", "--personas", "--incidents", "--models"},
+        "--store", "--personas", "--incidents", "--models", "--alerts"},
        "the plan in the file says it"},
+      {"--alerts", {"--members", "--incidents", "--personas"}, "alerts are the main workload"},
       {"--hours", {"--minutes"}, "both say how long a run is"},
       {"--webhooks", {"--replay"}, "the plan in the file says it"},
       {"--for", {"--seeds"}, "both say when to stop"},
@@ -121,8 +122,10 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
   options.personas = arguments.personas.value_or(0);
   options.incidents = arguments.incidents.value_or(0);
   options.models = arguments.models.value_or(0);
+  options.alerts = arguments.alerts;
   // No injected bug needs these workloads, so those runs do not spend time on them.
-  const bool by_chance = !request.exactly && arguments.plant.empty() && !arguments.planted_table;
+  const bool by_chance = !request.exactly && arguments.plant.empty() && !arguments.planted_table &&
+                         options.alerts == 0;
   request.personas_by_chance = by_chance && !arguments.personas && options.incidents == 0;
   request.incidents_by_chance = by_chance && !arguments.incidents && options.personas == 0;
   request.models_by_chance = (by_chance || options.incidents > 0) && !arguments.models;
@@ -150,6 +153,7 @@ std::string replay_line(const Arguments& arguments, std::uint64_t seed) {
   if (arguments.personas) line += " --personas " + std::to_string(*arguments.personas);
   if (arguments.incidents) line += " --incidents " + std::to_string(*arguments.incidents);
   if (arguments.models) line += " --models " + std::to_string(*arguments.models);
+  if (arguments.alerts > 0) line += " --alerts " + std::to_string(arguments.alerts);
   std::array<char, 32> number{};
   if (arguments.hours > 0) {
     std::snprintf(number.data(), number.size(), " --hours %g", arguments.hours);

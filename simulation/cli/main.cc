@@ -84,6 +84,10 @@ Read models
   In some runs, operators also apply, delete, replay and query read models. --models 3 does that in
   every run, with three names. --models 0 turns it off.
 
+Alerts
+  With --alerts 3, three groups of alerts fire and resolve, deliveries are repeated on several
+  peers, and people work on the incidents through the API. No run has this workload otherwise.
+
 Examples
   muster-sim --seed 7                            one run, in full words
   muster-sim --seed 1 --seeds 500 --twice        each seed in two processes, compared
@@ -299,6 +303,8 @@ void add_options(CLI::App& app, Arguments& to) {
       ->check(CLI::Range(std::uint64_t{0}, kIncidentsMax));
   app.add_option("--models", to.models, "names of read models; default: by seed")
       ->check(CLI::Range(std::uint64_t{0}, kModelNamesMax));
+  app.add_option("--alerts", to.alerts, "groups of the alert workload; default: 0")
+      ->check(CLI::Range(std::uint64_t{0}, kAlertGroupsMax));
   app.add_option("--faults", to.faults, "what may break; default: default");
   app.add_option("--store", to.store, "what nodes keep their state in: memory (default) or lmdb");
   app.add_option("--replay", to.replay, "run the plan in this file")->check(CLI::ExistingFile);

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
+#include "simulation/plan/alerts.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/plan/models.h"
 #include "simulation/plan/personas.h"
@@ -87,6 +88,7 @@ crdt::Result<Plan> WorkerRequest::make_plan() const {
   Options drawn = draw_options(options, exactly);
   if (drawn.personas > 0) focus_on_personas(drawn);
   if (drawn.incidents > 0) focus_on_incidents(drawn);
+  if (drawn.alerts > 0) focus_on_alerts(drawn);
   if (personas_by_chance) add_personas_by_chance(drawn);
   if (incidents_by_chance) add_incidents_by_chance(drawn);
   if (models_by_chance) add_models_by_chance(drawn);

@@ -165,7 +165,8 @@ class ReferenceWalk {
     const bool acknowledges = (names_holder(type) && !event.after.empty()) ||
                               (type == "task.assigned" && !runs_playbook) ||
                               is_among(type, {"update.posted", "incident.phase_changed"});
-    if (acknowledges && derives_ && !acknowledged_after_ && out.time >= declared_) {
+    const bool by_alert = is_among(activity.actor, {"@alertmanager", "@grafana"});
+    if (acknowledges && !by_alert && derives_ && !acknowledged_after_ && out.time >= declared_) {
       acknowledged_after_ = out.time - declared_;
       out.fields["type"] = "incident.acknowledged";
       out.derived = true;

@@ -108,6 +108,7 @@ void for_each_option(Subject& options, Field field) {
   field("slack_calls", options.slack_calls);
   if (!std::is_const_v<Subject> || options.incidents > 0) field("incidents", options.incidents);
   if (!std::is_const_v<Subject> || options.models > 0) field("models", options.models);
+  if (!std::is_const_v<Subject> || options.alerts > 0) field("alerts", options.alerts);
   if (std::is_const_v<Subject> && options.personas == 0) return;  // Not printed, but parsed.
   field("personas", options.personas);
   field("persona_queue", options.persona_queue);
@@ -126,7 +127,8 @@ bool in_range(const Options& options) {
          (options.keep == 0us || options.keep >= 3min) && options.slack_calls <= 1 &&
          options.personas <= kPersonasMax && options.persona_queue > 0 &&
          options.models <= kModelNamesMax && options.incidents <= kIncidentsMax &&
-         (options.incidents == 0 || options.keep == 0us) &&
+         options.alerts <= kAlertGroupsMax &&
+         (options.incidents + options.alerts == 0 || options.keep == 0us) &&
          (options.personas + options.incidents == 0 || options.slack_calls == 1);
 }
 

@@ -136,6 +136,7 @@ struct Options {
   Duration token_lifetime{};              // Zero disables token rotation.
   std::uint64_t incidents = 0;            // Channels of the incident workload.
   std::uint64_t models = 0;               // Names under which operators declare read models.
+  std::uint64_t alerts = 0;               // Groups of the alert workload.
   StoreKind store = StoreKind::kMemory;
   std::set<FaultKind> faults;
 
@@ -149,8 +150,9 @@ inline constexpr std::uint64_t kWebhooksMax = 4;  // More would only repeat the 
 inline constexpr std::uint64_t kMembersMin = 2;
 inline constexpr std::uint64_t kPersonasMax =
     20;  // More would exceed Slack's rate limit for photos.
-inline constexpr std::uint64_t kIncidentsMax = 20;   // With more, each channel gets few steps.
-inline constexpr std::uint64_t kModelNamesMax = 32;  // A cluster runs no more models.
+inline constexpr std::uint64_t kIncidentsMax = 20;    // With more, each channel gets few steps.
+inline constexpr std::uint64_t kModelNamesMax = 32;   // A cluster runs no more models.
+inline constexpr std::uint64_t kAlertGroupsMax = 20;  // With more, nearly all are capped.
 inline constexpr Duration kLengthMax = 24h;
 
 // Where records are kept for minutes, nobody may send anything again after more than this: in

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "simulation/core/dice.h"
+#include "simulation/plan/alerts.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/plan/models.h"
 #include "simulation/plan/orders.h"
@@ -114,6 +115,7 @@ Plan draw_plan(const Options& options) {
   plan.incidents = draw_incident_steps(options);
   if (options.members > 0) draw_orders(plan);
   plan.models = draw_model_steps(options, plan.faults);
+  plan.alerts = draw_alert_steps(options);
   return plan;
 }
 
@@ -155,7 +157,7 @@ std::string words_of(const Command& command) {
 
 std::size_t events_of(const Plan& plan) {
   std::size_t events = plan.commands.size() + plan.orders.size() + plan.faults.size() +
-                       plan.personas.size() + plan.models.size();
+                       plan.personas.size() + plan.models.size() + plan.alerts.size();
   for (const Command& command : plan.commands) events += command.doubles.size();
   for (const Command& step : plan.incidents) events += 1 + step.doubles.size();
   return events;

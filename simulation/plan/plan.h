@@ -143,6 +143,20 @@ struct ModelStep {
   bool operator==(const ModelStep&) const = default;
 };
 
+enum class AlertAction { kDeliver, kResolve, kRename, kAdd };
+
+// A delivery of a group's alerts, or a responder's request about the group's newest incident.
+struct AlertStep {
+  AlertAction action = AlertAction::kDeliver;
+  Time at{};
+  std::string group;
+  std::vector<NodeIndex> peers;  // Asked in turn, until one serves the request.
+  // The alerts (simulation/plan/alerts.h), or the idempotency key, which is also the new text.
+  std::string text;
+
+  bool operator==(const AlertStep&) const = default;
+};
+
 struct Plan {
   Options options;
   std::vector<Command> commands;
@@ -151,6 +165,7 @@ struct Plan {
   std::vector<PersonaStep> personas{};
   std::vector<Command> incidents{};  // See simulation/plan/incidents.h.
   std::vector<ModelStep> models{};
+  std::vector<AlertStep> alerts{};
 
   bool operator==(const Plan&) const = default;
 };

@@ -19,6 +19,7 @@
 #include <set>
 
 #include "crdt/base/number_in.h"
+#include "simulation/plan/alerts.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/plan/models.h"
 #include "simulation/plan/personas.h"
@@ -81,6 +82,11 @@ std::string line_of(const PersonaStep& step) {
 std::string line_of(const ModelStep& step) {
   return to_text(step.at) + " model " + std::string(name_of(step.action)) + " name=" + step.name +
          " to=" + list_of(step.peers) + (step.definition.empty() ? "" : " text=" + step.definition);
+}
+
+std::string line_of(const AlertStep& step) {
+  return to_text(step.at) + " alert " + std::string(name_of(step.action)) + " group=" + step.group +
+         " to=" + list_of(step.peers) + " text=" + step.text;
 }
 
 std::string_view take(std::string_view& text, char until) {
@@ -331,6 +337,24 @@ crdt::Result<void> parse_model_step(Time at, std::string_view line, Plan& plan) 
   return in.end();
 }
 
+crdt::Result<void> parse_alert_step(Time at, std::string_view line, Plan& plan) {
+  if (plan.options.alerts == 0) return crdt::Error("an alert step needs the option alerts=1");
+  const std::string_view name = take(line, ' ');
+  const auto* action = std::ranges::find(kAlertActionNames, name);
+  if (action == kAlertActionNames.end()) {
+    return crdt::Error("there is no alert step called \"" + std::string(name) + "\"");
+  }
+  Reader in(line, plan.options.nodes);
+  AlertStep step{static_cast<AlertAction>(action - kAlertActionNames.begin()), at,
+                 std::string(in.take("group")), in.nodes("to"), std::string(in.take("text"))};
+  if (step.peers.empty()) in.complain("names no node", "to", "");
+  if (step.action == AlertAction::kDeliver && !parse_planned_alerts(step.text)) {
+    in.complain("is no list of alerts like web1@5 web2@3-9", "text", step.text);
+  }
+  plan.alerts.push_back(std::move(step));
+  return in.end();
+}
+
 crdt::Result<void> parse_line(std::string_view line, Plan& plan,
                               std::set<std::uint64_t>& triggers) {
   const std::string_view time = take(line, ' ');
@@ -348,6 +372,7 @@ crdt::Result<void> parse_line(std::string_view line, Plan& plan,
   if (kind == "fault") return parse_fault(*at, line, plan);
   if (kind == "incident") return parse_incident_step(*at, line, plan);
   if (kind == "model") return parse_model_step(*at, line, plan);
+  if (kind == "alert") return parse_alert_step(*at, line, plan);
   if (kind == "persona") return parse_persona_step(*at, line, plan);
   if (kind == "order" && plan.options.members > 0) return parse_order(*at, line, plan);
   if (kind == "order") return crdt::Error("only a run with members=2 or more has operators");
@@ -368,6 +393,7 @@ std::string to_text(const Plan& plan) {
   }
   for (const PersonaStep& step : plan.personas) lines.emplace_back(step.at, line_of(step));
   for (const ModelStep& step : plan.models) lines.emplace_back(step.at, line_of(step));
+  for (const AlertStep& step : plan.alerts) lines.emplace_back(step.at, line_of(step));
   std::stable_sort(lines.begin(), lines.end(),
                    [](const auto& a, const auto& b) { return a.first < b.first; });
   std::string text = std::string(kOptions) + to_text(plan.options) + "\n";

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "simulation/plan/alerts.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/plan/models.h"
 #include "simulation/plan/personas.h"
@@ -109,6 +110,7 @@ std::string story_of(const Plan& plan) {
   for (const Order& order : plan.orders) lines.emplace_back(order.at, words_of(order));
   for (const PersonaStep& step : plan.personas) lines.emplace_back(step.at, words_of(step));
   for (const ModelStep& step : plan.models) lines.emplace_back(step.at, words_of(step));
+  for (const AlertStep& step : plan.alerts) lines.emplace_back(step.at, words_of(step));
   for (const Command& step : plan.incidents) {
     lines.emplace_back(step.at, words_of_incident_step(step));
   }

@@ -39,6 +39,7 @@ class Shrinker {
       thin([](Plan& plan) -> std::vector<PersonaStep>& { return plan.personas; });
       thin([](Plan& plan) -> std::vector<Command>& { return plan.incidents; });
       thin([](Plan& plan) -> std::vector<ModelStep>& { return plan.models; });
+      thin([](Plan& plan) -> std::vector<AlertStep>& { return plan.alerts; });
       simplify();
     } while (size() < before && best_.tries < kTriesMax);
     return std::move(best_);
@@ -89,6 +90,7 @@ class Shrinker {
     std::erase_if(plan.personas, [&](const PersonaStep& step) { return step.at > end; });
     std::erase_if(plan.incidents, [&](const Command& step) { return step.at > end; });
     std::erase_if(plan.models, [&](const ModelStep& step) { return step.at > end; });
+    std::erase_if(plan.alerts, [&](const AlertStep& step) { return step.at > end; });
     take(std::move(plan));
     end_sooner();
   }
@@ -178,6 +180,9 @@ class Shrinker {
         }
       }
       for (PersonaStep& step : plan.personas) step.node %= nodes;
+      for (AlertStep& step : plan.alerts) {
+        for (NodeIndex& peer : step.peers) peer %= nodes;
+      }
       for (ModelStep& step : plan.models) {
         for (NodeIndex& peer : step.peers) peer %= nodes;
       }
@@ -220,6 +225,7 @@ class Shrinker {
     for (const PersonaStep& step : plan.personas) moments.insert(step.at);
     for (const Command& step : plan.incidents) moments.insert(step.at);
     for (const ModelStep& step : plan.models) moments.insert(step.at);
+    for (const AlertStep& step : plan.alerts) moments.insert(step.at);
     const auto earlier = [&](Time at) {
       Duration out{};
       Time before{};
@@ -236,6 +242,7 @@ class Shrinker {
     for (PersonaStep& step : plan.personas) step.at = earlier(step.at);
     for (Command& step : plan.incidents) step.at = earlier(step.at);
     for (ModelStep& step : plan.models) step.at = earlier(step.at);
+    for (AlertStep& step : plan.alerts) step.at = earlier(step.at);
     take(std::move(plan));
   }
 
@@ -247,6 +254,7 @@ class Shrinker {
     for (const PersonaStep& step : plan.personas) last = std::max(last, step.at);
     for (const Command& step : plan.incidents) last = std::max(last, step.at);
     for (const ModelStep& step : plan.models) last = std::max(last, step.at);
+    for (const AlertStep& step : plan.alerts) last = std::max(last, step.at);
     for (const Fault& fault : plan.faults) {
       if (fault.kind != FaultKind::kBroken) last = std::max(last, fault.at + fault.lasts);
     }

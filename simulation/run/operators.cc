@@ -117,6 +117,7 @@ void Operators::ask(NodeIndex peer, const Question& question, Then then) {
   request.method = question.method;
   request.target = question.target;
   request.authorization = "Bearer " + question.token;
+  request.idempotency_key = question.idempotency_key;
   request.uuid = {0, ++asked_};
   if (!question.body.is_null()) request.body = question.body.dump();
   const auto over = std::make_shared<bool>(false);

@@ -66,6 +66,7 @@ class Operators {
     std::string target;
     nlohmann::json body;
     std::string token = kOperatorToken;
+    std::string idempotency_key{};
   };
   void ask(NodeIndex peer, const Question& question, Then then);
 

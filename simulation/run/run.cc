@@ -19,6 +19,7 @@
 #include "simulation/disk/lmdb_disk.h"
 #include "simulation/incident/audit.h"
 #include "simulation/incident/webhook_checks.h"
+#include "simulation/run/alert_workload.h"
 #include "simulation/run/bounds.h"
 #include "simulation/run/diagram_watch.h"
 #include "simulation/run/liars.h"
@@ -53,6 +54,7 @@ class Runner {
             plan, cluster_, scheduler_, [this] { return calm(); },
             [this](const auto& request, auto second) { oracle_.sent(request, second); }),
         models_(plan, cluster_, scheduler_, coverage_, verdict_, operators_),
+        alerts_(plan, cluster_, scheduler_, verdict_, operators_),
         looks_(plan.options.seed, "looks") {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       archive_.add_node(cluster_.disk(node));
@@ -79,6 +81,7 @@ class Runner {
     personas_.schedule();
     incidents_.schedule();
     models_.schedule();
+    alerts_.schedule();
     if (plan_.options.members > 0) gatekeeper_.schedule();
     for (Time at = kCheckEvery; at < plan_.options.length; at += kCheckEvery) {
       scheduler_.at(at, [this] { look(looks_.below(cluster_.size())); });
@@ -92,6 +95,7 @@ class Runner {
     if (good()) converge();
     for (const NodeIndex node : operators_.forced_out()) on_loss(node);
     if (good()) check_removed();
+    if (good()) alerts_.audit(core().front(), [this](Duration time) { pass(time); });
     if (good()) check_models();
     if (good()) persona_audit_.run();
     if (good()) check_incidents();
@@ -426,7 +430,8 @@ class Runner {
   }
 
   void check_bytes(NodeIndex node) {
-    const auto changes = plan_.commands.size() + plan_.personas.size() + plan_.incidents.size();
+    const auto changes = plan_.commands.size() + plan_.personas.size() + plan_.incidents.size() +
+                         plan_.alerts.size();
     if (cluster_.disk(node).bytes() <= kBytesFixed + kBytesPerChange * changes) return;
     fail("bounds", "stores grow with what they hold",
          std::to_string(cluster_.disk(node).bytes()) + " octets on " + letter_of(node));
@@ -486,6 +491,7 @@ class Runner {
   PersonaAudit persona_audit_;
   IncidentWorkload incidents_;
   ModelWorkload models_;
+  AlertWorkload alerts_;
   Dice looks_;
   std::optional<DiagramWatch> watch_;
   Duration converged_after_{};

@@ -1,0 +1,183 @@
+#include "simulation/incident/alert_checks.h"
+
+#include <algorithm>
+#include <stdexcept>
+
+#include "crdt/base/number_in.h"
+#include "crdt/repository/repository.h"
+#include "simulation/core/node_clock.h"
+#include "slack/feature/timeline_key.h"
+#include "slack/incident/model/alert_source.h"
+#include "slack/incident/model/history.h"
+#include "slack/incident/model/incident.h"
+#include "slack/incident/model/tasks.h"
+
+namespace simulation {
+namespace {
+
+std::string text_between(const std::string& text, std::string_view before, char after) {
+  const std::size_t found = text.find(before);
+  if (found == std::string::npos) return {};
+  const std::size_t start = found + before.size();
+  return text.substr(start, text.find(after, start) - start);
+}
+
+// The workload puts the firing's name in the label "instance", and the group's in the title.
+void read_alert_history(const slack::incident::History& history, AlertIncident& out) {
+  using enum slack::incident::EventType;
+  for (const slack::incident::Activity& activity : history) {
+    for (const slack::incident::Event& event : activity.events) {
+      if (event.type == kRenamed && slack::incident::is_alert_source(activity.actor)) {
+        out.group = text_between(event.after, "(", ')');
+      } else if (event.type == kResolved) {
+        const std::int64_t second = (activity.time - kRunBegins) / 1s;
+        out.first_resolved = std::min(out.first_resolved.value_or(second), second);
+      } else if (event.type == kAlertFired || event.type == kAlertResolved) {
+        const std::string name = event.after.substr(0, event.after.find('\n'));
+        const std::string group = text_between(name, "(", ')');
+        (event.type == kAlertFired ? out.fired : out.ended)
+            .insert(group.empty() ? text_between(name, " on ", ' ') : group);
+      }
+    }
+  }
+}
+
+AlertIncident read_alert_incident(crdt::Repository& repository,
+                                  const slack::incident::ChannelId& id,
+                                  const crdt::Document& document) {
+  const slack::incident::Incident incident = read_incident(document, id);
+  AlertIncident out{.names = {}, .group = {}, .title = std::string(incident.title.value())};
+  out.resolved = incident.resolved();
+  out.title_conflicts_with_alert = std::ranges::any_of(incident.title.rivals, [](const auto* leaf) {
+    return slack::incident::is_alert_source(leaf->stamp.author);
+  });
+  std::vector<slack::incident::ChannelId> parts = slack::incident::sources_of(document);
+  parts.push_back(id);
+  std::vector<crdt::Bytes> records;
+  for (const slack::incident::ChannelId& part : parts) {
+    out.names.insert(part.name());
+    const auto read = repository.scan_records(slack::timeline_prefix(part.incident_key()),
+                                              [&](crdt::BytesView, crdt::BytesView value) {
+                                                records.emplace_back(value);
+                                                return true;
+                                              });
+    if (!read) throw std::runtime_error(read.error().message);
+  }
+  read_alert_history(slack::incident::to_history(records), out);
+  const slack::incident::TaskList list = slack::incident::read_tasks(document);
+  for (const slack::incident::Task& task : list.tasks) out.tasks.insert(task.markup());
+  return out;
+}
+
+// Whether `later` has an alert that the people who resolved `earlier` cannot have meant: one that
+// began afterwards, or that fired again after its resolution.
+bool follows_resolution(const AlertIncident& later, const AlertIncident& earlier) {
+  if (!earlier.first_resolved) return false;
+  return std::ranges::any_of(later.fired, [&](const std::string& firing) {
+    const std::size_t at = firing.find('@') + 1;
+    const bool again = std::ranges::any_of(earlier.ended, [&](const std::string& other) {
+      return other != firing && other.starts_with(firing.substr(0, at));
+    });
+    return crdt::number_in<std::int64_t>(firing.substr(at)) >= earlier.first_resolved ||
+           (again && !earlier.fired.contains(firing));
+  });
+}
+
+bool is_same_episode(const AlertIncident& a, const AlertIncident& b) {
+  if (a.group != b.group) return false;
+  if (!a.resolved && !b.resolved) return true;
+  const bool overlap =
+      std::ranges::any_of(a.fired, [&](const std::string& one) { return b.fired.contains(one); });
+  return !a.group.empty() && overlap && !follows_resolution(a, b) && !follows_resolution(b, a);
+}
+
+std::optional<Failure> check_alert_timeline(const AlertIncident& incident) {
+  const std::string where = " in " + *incident.names.begin();
+  if (incident.title_conflicts_with_alert) {
+    return Failure{"safety", "an alert undoes nothing that people set", "a conflict" + where};
+  }
+  for (const auto* entries : {&incident.fired, &incident.ended, &incident.tasks}) {
+    const auto twice = std::ranges::adjacent_find(*entries);
+    if (twice == entries->end() || (incident.group.empty() && entries != &incident.tasks)) continue;
+    return Failure{"safety", "a repeated request takes effect once", *twice + where};
+  }
+  return std::nullopt;
+}
+
+// Returns what is missing, or "".
+std::string missing_of_delivery(const AlertStep& step,
+                                const std::vector<AlertIncident>& incidents) {
+  const auto listed = [&](const std::string& name) {
+    return std::ranges::any_of(incidents,
+                               [&](const AlertIncident& one) { return one.fired.contains(name); });
+  };
+  for (const PlannedAlert& alert :
+       parse_planned_alerts(step.text).value_or(std::vector<PlannedAlert>())) {
+    const std::string name = firing_name(step.group, alert);
+    if (!alert.end && !listed(name) && !listed(step.group)) return name;
+    for (const AlertIncident& incident : incidents) {
+      if (alert.end && incident.fired.contains(name) && !incident.ended.contains(name)) {
+        return "the end of " + name + " in " + *incident.names.begin();
+      }
+    }
+  }
+  return {};
+}
+
+std::optional<Failure> check_acknowledged_step(const AcknowledgedAlertStep& done,
+                                               const std::vector<AlertIncident>& incidents) {
+  const AlertStep& step = done.step;
+  if (step.action == AlertAction::kDeliver) {
+    const std::string missing = missing_of_delivery(step, incidents);
+    if (missing.empty()) return std::nullopt;
+    return Failure{"safety", "no acknowledged alert is lost", missing + ": " + words_of(step)};
+  }
+  const auto kept = [&](const AlertIncident& incident) {
+    if (!incident.names.contains(done.incident)) return false;
+    if (step.action == AlertAction::kResolve) return incident.resolved;
+    if (step.action == AlertAction::kRename) return !incident.title.starts_with("Alert");
+    return incident.tasks.contains(step.text);
+  };
+  if (std::ranges::any_of(incidents, kept)) return std::nullopt;
+  return Failure{"safety", "an alert undoes nothing that people set",
+                 done.incident + ": " + words_of(step)};
+}
+
+}  // namespace
+
+std::string firing_name(const std::string& group, const PlannedAlert& alert) {
+  return group + '/' + alert.instance + '@' + std::to_string(alert.start);
+}
+
+std::vector<AlertIncident> read_alert_incidents(node::Store& store) {
+  std::vector<AlertIncident> incidents;
+  crdt::Repository repository;
+  repository.use(store.begin());
+  for (const std::string& key : repository.document_keys("channel/default/", {}, SIZE_MAX)) {
+    const auto id = slack::incident::ChannelId::from_key(key).value();
+    const crdt::Document document = repository.copy_of(key).value();
+    if (read_incident(document, id).merged_into) continue;
+    incidents.push_back(read_alert_incident(repository, id, document));
+  }
+  store.abort();
+  return incidents;
+}
+
+std::optional<Failure> check_alert_incidents(
+    const std::vector<AlertIncident>& incidents,
+    const std::vector<AcknowledgedAlertStep>& acknowledged) {
+  for (auto one = incidents.begin(); one != incidents.end(); ++one) {
+    if (auto failure = check_alert_timeline(*one)) return failure;
+    for (auto other = incidents.begin(); other != one; ++other) {
+      if (!is_same_episode(*one, *other)) continue;
+      return Failure{"safety", "an episode has one incident",
+                     *one->names.begin() + " and " + *other->names.begin() + " of " + one->group};
+    }
+  }
+  for (const AcknowledgedAlertStep& done : acknowledged) {
+    if (auto failure = check_acknowledged_step(done, incidents)) return failure;
+  }
+  return std::nullopt;
+}
+
+}  // namespace simulation

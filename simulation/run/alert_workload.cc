@@ -1,0 +1,103 @@
+#include "simulation/run/alert_workload.h"
+
+#include "slack/text/calendar.h"
+#include "slack/text/json_reader.h"
+
+namespace simulation {
+namespace {
+
+constexpr Duration kAlertRetryPause = 1s;
+// Covers the last retries, and several repairs in a row by a peer that is not the owner.
+constexpr Duration kAlertsSettle = 1min;
+
+// A limit that some runs reach, and no reminders, which would keep the cluster from becoming quiet.
+constexpr std::string_view kAlertConfig = R"({
+  "alerts": {"storm": {"max_incidents": 4, "minutes": 1}},
+  "settings": {"reminders":
+      {"no_lead_minutes": 0, "overdue_update_minutes": 0, "stale_task_minutes": 0}}})";
+
+// The label "instance" names the firing, for the checker. The fingerprint recurs, as a real one does.
+nlohmann::json delivery_body(const AlertStep& step) {
+  const auto time_at = [](std::int64_t second) {
+    return slack::timestamp_text(kRunBegins + std::chrono::seconds(second));
+  };
+  nlohmann::json alerts = nlohmann::json::array();
+  for (const PlannedAlert& alert :
+       parse_planned_alerts(step.text).value_or(std::vector<PlannedAlert>())) {
+    alerts.push_back(
+        {{"status", alert.end ? "resolved" : "firing"},
+         {"labels", {{"alertname", "Alert"}, {"instance", firing_name(step.group, alert)}}},
+         {"fingerprint", alert.instance},
+         {"startsAt", time_at(alert.start)},
+         {"endsAt", time_at(alert.end.value_or(0))}});
+  }
+  return {{"groupKey", step.group}, {"groupLabels", {{"group", step.group}}}, {"alerts", alerts}};
+}
+
+Operators::Question alert_question(const AlertStep& step, const std::string& incident) {
+  if (step.action == AlertAction::kDeliver) {
+    return {"POST", "/api/v1/alerts/alertmanager", delivery_body(step)};
+  }
+  Operators::Question question{"PATCH", "/api/v1/incidents/" + incident, {{"phase", "resolved"}}};
+  question.idempotency_key = step.text;
+  if (step.action == AlertAction::kRename) question.body = {{"title", step.text}};
+  if (step.action == AlertAction::kAdd) {
+    question.method = "POST";
+    question.target += "/tasks";
+    question.body = {{"text", step.text}};
+  }
+  return question;
+}
+
+}  // namespace
+
+void AlertWorkload::schedule() {
+  if (plan_.options.alerts == 0) return;
+  scheduler_.at(kAlertRetryPause, [this] { configure(0); });
+  for (const AlertStep& step : plan_.alerts) {
+    scheduler_.at(step.at, [this, &step] { perform(step, 0); });
+  }
+}
+
+void AlertWorkload::configure(NodeIndex peer) {
+  operators_.ask(peer, {"POST", "/apply", nlohmann::json::parse(kAlertConfig)},
+                 [this, peer](const Operators::Answer& answer) {
+                   if (answer.status == 200) return;
+                   scheduler_.after(kAlertRetryPause,
+                                    [this, peer] { configure((peer + 1) % cluster_.size()); });
+                 });
+}
+
+void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
+  const bool delivers = step.action == AlertAction::kDeliver;
+  const std::string incident =
+      delivers ? "" : targets_.try_emplace(step.text, newest_[step.group]).first->second;
+  if (!delivers && incident.empty()) return;
+  const auto on_answer = [this, &step, attempt, delivers, incident](const auto& answer) {
+    // A peer does not find an incident that has not reached it yet.
+    if (answer.status == 0 || answer.status == 503 || (answer.status == 404 && !delivers)) {
+      if (attempt + 1 == step.peers.size()) return;
+      return scheduler_.after(kAlertRetryPause,
+                              [this, &step, attempt] { perform(step, attempt + 1); });
+    }
+    if (answer.status / 100 != 2) {
+      return verdict_.fail({"safety", "a valid request about alerts is served",
+                            words_of(step) + ": " + answer.trouble(), scheduler_.now()});
+    }
+    acknowledged_.push_back({step, incident});
+    const std::string named = slack::string_at(answer.body, "incident");
+    if (delivers && !named.empty()) newest_[step.group] = named;
+  };
+  operators_.ask(cluster_.balance(step.peers[attempt]), alert_question(step, incident), on_answer);
+}
+
+void AlertWorkload::audit(NodeIndex peer, const std::function<void(Duration)>& pass) {
+  if (plan_.options.alerts == 0) return;
+  pass(kAlertsSettle);
+  auto failure = check_alert_incidents(read_alert_incidents(cluster_.store(peer)), acknowledged_);
+  if (!failure) return;
+  failure->at = scheduler_.now();
+  verdict_.fail(*std::move(failure));
+}
+
+}  // namespace simulation

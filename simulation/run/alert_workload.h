@@ -1,0 +1,43 @@
+// Plays a plan's alert steps through the HTTP API, and checks the incidents after healing.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "simulation/incident/alert_checks.h"
+#include "simulation/run/operators.h"
+
+namespace simulation {
+
+class AlertWorkload {
+ public:
+  AlertWorkload(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Verdict& verdict,
+                Operators& operators)
+      : plan_(plan),
+        cluster_(cluster),
+        scheduler_(scheduler),
+        verdict_(verdict),
+        operators_(operators) {}
+
+  void schedule();
+
+  // REQUIRES a healed cluster. `pass` runs it for some time.
+  void audit(NodeIndex peer, const std::function<void(Duration)>& pass);
+
+ private:
+  void configure(NodeIndex peer);
+  void perform(const AlertStep& step, std::size_t attempt);
+
+  const Plan& plan_;
+  Cluster& cluster_;
+  Scheduler& scheduler_;
+  Verdict& verdict_;
+  Operators& operators_;
+  std::map<std::string, std::string> newest_;   // By group: the incident of its last delivery.
+  std::map<std::string, std::string> targets_;  // By idempotency key: the incident.
+  std::vector<AcknowledgedAlertStep> acknowledged_;
+};
+
+}  // namespace simulation
