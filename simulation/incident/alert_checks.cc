@@ -24,22 +24,27 @@ std::string text_between(const std::string& text, std::string_view before, char 
 
 // The workload puts the firing's name in the label "instance", and the group's in the title.
 void read_alert_history(const slack::incident::History& history, AlertIncident& out) {
-  using enum slack::incident::EventType;
+  using slack::incident::EventType;
+  std::map<std::string, std::string> names;  // By the events' subject.
+  std::vector<std::string> ended;
   for (const slack::incident::Activity& activity : history) {
     for (const slack::incident::Event& event : activity.events) {
-      if (event.type == kRenamed && slack::incident::is_alert_source(activity.actor)) {
+      if (event.type == EventType::kRenamed && slack::incident::is_alert_source(activity.actor)) {
         out.group = text_between(event.after, "(", ')');
-      } else if (event.type == kResolved) {
+      } else if (event.type == EventType::kResolved) {
         const std::int64_t second = (activity.time - kRunBegins) / 1s;
         out.first_resolved = std::min(out.first_resolved.value_or(second), second);
-      } else if (event.type == kAlertFired || event.type == kAlertResolved) {
+      } else if (event.type == EventType::kAlertFired) {
         const std::string name = event.after.substr(0, event.after.find('\n'));
         const std::string group = text_between(name, "(", ')');
-        (event.type == kAlertFired ? out.fired : out.ended)
-            .insert(group.empty() ? text_between(name, " on ", ' ') : group);
+        names[event.subject] = group.empty() ? text_between(name, " on ", ' ') : group;
+        out.fired.insert(names[event.subject]);
+      } else if (event.type == EventType::kAlertResolved) {
+        ended.push_back(event.subject);
       }
     }
   }
+  for (const std::string& subject : ended) out.ended.insert(names[subject]);
 }
 
 AlertIncident read_alert_incident(crdt::Repository& repository,

@@ -16,7 +16,7 @@ constexpr std::string_view kAlertConfig = R"({
   "settings": {"reminders":
       {"no_lead_minutes": 0, "overdue_update_minutes": 0, "stale_task_minutes": 0}}})";
 
-// The label "instance" names the firing, for the checker. The fingerprint recurs, as a real one does.
+// The label "instance" names the firing, for the checker. The fingerprint recurs.
 nlohmann::json delivery_body(const AlertStep& step) {
   const auto time_at = [](std::int64_t second) {
     return slack::timestamp_text(kRunBegins + std::chrono::seconds(second));
