@@ -15,13 +15,12 @@
 #include "simulation/cluster/checked_signatures.h"
 #include "simulation/cluster/nemesis.h"
 #include "simulation/cluster/shared_secrets.h"
-#include "simulation/disk/journaled_disk.h"
-#include "simulation/disk/lmdb_disk.h"
 #include "simulation/incident/audit.h"
 #include "simulation/incident/webhook_checks.h"
 #include "simulation/run/alert_workload.h"
 #include "simulation/run/bounds.h"
 #include "simulation/run/diagram_watch.h"
+#include "simulation/run/equipment.h"
 #include "simulation/run/liars.h"
 #include "simulation/run/model_workload.h"
 #include "simulation/run/operators.h"
@@ -37,7 +36,8 @@ class Runner {
       : plan_(plan),
         trace_(trace_of(settings)),
         archive_(scheduler_, coverage_, verdict_),
-        cluster_(plan.options, scheduler_, trace_, coverage_, storage_of(settings)),
+        cluster_(plan.options, scheduler_, trace_, coverage_,
+                 storage_of(plan.options, settings, archive_)),
         oracle_(plan_, coverage_, verdict_),
         traffic_(plan_, cluster_, scheduler_, coverage_, oracle_, [this] { return calm(); }),
         nemesis_(plan.options, cluster_, scheduler_, coverage_,
@@ -137,26 +137,6 @@ class Runner {
   void inspect() {
     operators_.inspect(core());
     pass(kInspected);
-  }
-
-  static Trace trace_of(const RunSettings& settings) {
-    Trace trace;
-    if (settings.keep_digests) trace.keep();
-    if (settings.describe) trace.describe(*settings.describe);
-    trace.draw(settings.diagram);
-    return trace;
-  }
-
-  [[nodiscard]] Storage storage_of(const RunSettings& settings) {
-    const Options& options = plan_.options;
-    Storage storage = settings.wrap                       ? memory_storage(settings.wrap)
-                      : options.store == StoreKind::kLmdb ? lmdb_storage(options.seed)
-                                                          : journaled_storage(options.seed);
-    if (options.keep == 0us) return storage;
-    storage.watch = [this](std::unique_ptr<node::Store> store, const Disk& disk) {
-      return archive_.watch(std::move(store), disk);
-    };
-    return storage;
   }
 
   [[nodiscard]] bool good() const { return !verdict_.failure(); }
