@@ -7,10 +7,10 @@
 #include "crdt/repository/repository.h"
 #include "simulation/core/node_clock.h"
 #include "slack/feature/timeline_key.h"
-#include "slack/incident/model/alert_source.h"
 #include "slack/incident/model/history.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/tasks.h"
+#include "slack/incident/vocabulary/alert_source.h"
 
 namespace simulation {
 namespace {

@@ -7,9 +7,9 @@
 #include "slack/incident/alerts/intake.h"
 #include "slack/incident/alerts/reconcile.h"
 #include "slack/incident/alerts/unmatched.h"
-#include "slack/incident/model/alert_source.h"
 #include "slack/incident/model/merge_queue.h"
 #include "slack/incident/settings/store.h"
+#include "slack/incident/vocabulary/alert_source.h"
 
 namespace slack::incident::alerts {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "slack/incident/model/alert_source.h"
+#include "slack/incident/vocabulary/alert_source.h"
 
 namespace slack::incident {
 namespace {

@@ -8,7 +8,7 @@
 #include "crdt/types/handled_set.h"
 #include "crdt/types/mv_register.h"
 #include "slack/incident/grammar/command.h"
-#include "slack/incident/model/alert_source.h"
+#include "slack/incident/vocabulary/alert_source.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
 

@@ -1,9 +1,9 @@
 #include "slack/incident/model/merge.h"
 
 #include "crdt/document/path.h"
-#include "slack/incident/model/alert_source.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/tasks.h"
+#include "slack/incident/vocabulary/alert_source.h"
 
 namespace slack::incident {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "slack/incident/model/alert_source.h"
 #include "slack/incident/model/incident.h"
+#include "slack/incident/vocabulary/alert_source.h"
 
 namespace slack::incident::alerts {
 namespace {
