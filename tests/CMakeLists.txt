@@ -129,6 +129,14 @@ add_test(NAME api.openapi COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/replica/api/o
                                   $<TARGET_FILE:node_test> ${CMAKE_CURRENT_BINARY_DIR}/openapi)
 set_tests_properties(api.openapi PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
 
+# The web console in Chromium, against the demo's three peers.
+foreach(name story editing markup)
+  add_test(NAME browser.${name}
+           COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/browser/run.sh ${name}_test $<TARGET_FILE:muster>)
+  set_tests_properties(browser.${name} PROPERTIES LABELS slow TIMEOUT 1200 COST 200
+                                                  SKIP_RETURN_CODE 77)
+endforeach()
+
 # Builds the Debian package from the existing binaries and checks it.
 if(TARGET package_files)
   add_test(NAME deploy.package COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/deploy/package.sh

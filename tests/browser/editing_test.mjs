@@ -1,0 +1,192 @@
+// Editing in the console, also while others edit and while the connection fails.
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { setTimeout as sleep } from "node:timers/promises";
+import { after, before, test } from "node:test";
+import { World } from "./support/browser.mjs";
+import { until } from "./support/waiting.mjs";
+
+let world, demo, tab;
+
+before(async () => {
+  world = await World.start();
+  demo = world.demo;
+  tab = await world.openAsOperator(1);
+});
+
+after(() => world.stop());
+
+async function openNewIncident(title, ...tasks) {
+  const path = await demo.declare({ title });
+  for (const text of tasks) await demo.api(1, "POST", `${path}/tasks`, { text });
+  await tab.go(path);
+  await tab.role("heading", title).waitFor();
+  return path;
+}
+
+test("an incident is declared, worked on, resolved and found again", async () => {
+  const { keyboard } = tab.page;
+  await keyboard.press("n");
+  await keyboard.type("Search is slow");
+  await tab.page.getByRole("dialog").getByRole("combobox").selectOption("2");
+  await tab.press("Declare");
+  await tab.sees("SEV2", "Details");
+  await tab.addTask("Add a replica");
+  await tab.choose("Assignees of #1", "(you)");
+  await tab.press("Edit #1");
+  await tab.fill("Text", "Add two replicas");
+  await tab.press("Save");
+  await tab.press("Remove #1");
+  await tab.page.getByText("1 removed task").click();
+  await tab.press("Restore #1");
+  await tab.role("checkbox", "#1 finished").click();
+  await tab.sees("1 of 1 finished");
+  await tab.press("Note");
+  await tab.fill("Note", "The index was cold");
+  await keyboard.press("Control+Enter");
+  await tab.sees("The index was cold", "Timeline");
+  await tab.press("Resolve");
+  await tab.role("button", "Reopen").waitFor();
+
+  const { tasks } = await demo.api(1, "GET", new URL(tab.page.url()).hash.slice(1));
+  assert.deepEqual(
+    tasks.map(({ text, status, assignees }) => [text, status, assignees.map(({ id }) => id)]),
+    [["Add two replicas", "done", ["@operator"]]],
+  );
+  const download = tab.page.waitForEvent("download");
+  await tab.role("link", "Postmortem").click();
+  assert.match(await readFile(await (await download).path(), "utf8"), /Add two replicas/);
+
+  await tab.go("/incidents?state=open");
+  await tab.sees("No incidents match");
+  await tab.press("Resolved");
+  await tab.role("link", "Search is slow").waitFor();
+  await keyboard.press("/");
+  await keyboard.type("billing");
+  await tab.sees("No incidents match");
+});
+
+test("a live change keeps the text, the caret and the focus", async () => {
+  const path = await openNewIncident("Typing");
+  await demo.type("wait");
+  await tab.page.keyboard.press("u");
+  await tab.page.keyboard.type("We are back");
+  for (let i = 0; i < 4; ++i) await tab.page.keyboard.press("ArrowLeft");
+  await demo.api(2, "POST", `${path}/updates`, { text: "A section appears above the form" });
+  await tab.sees("A section appears above the form", "Latest update");
+  await tab.page.keyboard.type("nearly ");
+  assert.equal(await tab.role("textbox", "Update").inputValue(), "We are nearly back");
+});
+
+test("a focused row keeps the focus when it moves", async () => {
+  const path = await openNewIncident("Order", "first", "second", "third");
+  const third = tab.role("checkbox", "#3 finished");
+  await third.focus();
+  await demo.api(1, "POST", `${path}/commands`, { text: "top 3" });
+  const top = tab.role("region", "Tasks").getByRole("listitem").first();
+  await top.getByText("third").waitFor();
+  assert.ok(await third.evaluate((element) => element === document.activeElement));
+});
+
+test("a write whose response is lost keeps its text and is applied once", async () => {
+  const path = await openNewIncident("Retry");
+  const keys = [];
+  await tab.page.route("**/tasks", async (route) => {
+    const headers = await route.request().allHeaders();
+    keys.push(headers["idempotency-key"]);
+    await route.fetch({ url: `${demo.url(1)}/api/v1${path}/tasks`, headers });
+    await route.abort();
+  });
+  await tab.fill("New task", "Only once");
+  await tab.press("Add");
+  await tab.sees("Your text is kept");
+  const input = tab.role("textbox", "New task");
+  assert.equal(await input.inputValue(), "Only once");
+
+  await tab.page.unroute("**/tasks");
+  const retry = tab.page.waitForRequest("**/tasks");
+  await tab.press("Add");
+  keys.push(await (await retry).headerValue("idempotency-key"));
+  await until("an empty input", async () => (await input.inputValue()) === "");
+  assert.equal(new Set(keys).size, 1);
+  assert.equal((await demo.api(1, "GET", path)).tasks.length, 1);
+});
+
+test("an edit of an outdated value asks whose value stays", async () => {
+  const path = await openNewIncident("Old title");
+  await tab.press("Rename");
+  await tab.fill("Title", "My title");
+  await demo.api(1, "PATCH", path, { title: "Their title" });
+  await tab.press("Save");
+  await tab.press("Use mine");
+  await tab.role("heading", "My title").waitFor();
+});
+
+test("the history shows an earlier state and cannot be edited", async () => {
+  const path = await openNewIncident("At first");
+  const [{ at }] = (await demo.api(1, "GET", `${path}/timeline`)).timeline;
+  await until("a later second on the peer's clock", async () => {
+    const { incident } = await demo.api(1, "POST", `${path}/timeline`, { text: "Tick" });
+    return Date.parse(incident.updated_at) > Date.parse(at) || sleep(200);
+  });
+  await demo.api(1, "PATCH", path, { title: "Later on" });
+  await tab.sees("Later on", "Timeline");
+  await tab.role("region", "Timeline").getByRole("listitem").last().getByRole("button").click();
+  await tab.role("heading", "At first").waitFor();
+  assert.equal(await tab.role("textbox", "New task").count(), 0);
+  await tab.press("Back to live");
+  await tab.role("heading", "Later on").waitFor();
+});
+
+test("a hidden tab gives up its long poll, and catches up when it is shown", async () => {
+  const path = await openNewIncident("Hidden");
+  await until("a long poll", () => tab.longPolls.size > 0);
+  const setHidden = (value) =>
+    tab.page.evaluate((value) => {
+      Object.defineProperty(document, "hidden", { value, configurable: true });
+      document.dispatchEvent(new Event("visibilitychange"));
+    }, value);
+  await setHidden(true);
+  await until("the long poll to end", () => tab.longPolls.size === 0);
+  await demo.api(1, "POST", `${path}/tasks`, { text: "Added meanwhile" });
+  await setHidden(false);
+  await tab.sees("Added meanwhile", "Tasks");
+});
+
+test("a reader can change nothing, and keeps nothing once revoked", async () => {
+  const path = await openNewIncident("Read only", "Look");
+  const reader = await world.open(2, path);
+  await reader.signIn(await demo.grant("auditor", "reader"));
+  await reader.sees("Look", "Tasks");
+  assert.equal(await reader.page.getByRole("textbox").count(), 0);
+  assert.equal(await reader.role("button", /Resolve|Rename|Remove|Status of/).count(), 0);
+  await demo.type("wait");
+  await tab.go("/cluster");
+  await tab.press("Revoke auditor");
+  await tab.press("Revoke");
+  await reader.sees("Your session has ended.");
+  await reader.seesNo("Look");
+});
+
+test("the page says that its peer is down, and reconnects", async () => {
+  const path = await openNewIncident("Restart");
+  await tab.fill("New task", "Typed before the crash");
+  await demo.type("kill 1");
+  await tab.sees("Cannot reach peer-1.");
+  await demo.api(2, "POST", `${path}/tasks`, { text: "Added on peer 2" });
+  await demo.type("start 1");
+  await tab.sees("Added on peer 2", "Tasks");
+  await tab.seesNo("Cannot reach");
+  assert.equal(await tab.role("textbox", "New task").inputValue(), "Typed before the crash");
+});
+
+test("the list is paged", async () => {
+  await Promise.all(Array.from({ length: 26 }, (_, i) => demo.declare({ title: `Paged ${i}` })));
+  await tab.go("/incidents?q=paged");
+  const rows = tab.role("list", "Incidents").getByRole("listitem");
+  await until("a full page", async () => (await rows.count()) === 25);
+  await tab.press("Next");
+  await until("the last page", async () => (await rows.count()) === 1);
+});
+
+test("no page has logged an error", () => assert.deepEqual(world.problems, []));

@@ -1,0 +1,143 @@
+// Markup in what users and alerts write shows as text, and every page is accessible.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { World } from "./support/browser.mjs";
+
+const TAG = "<img src=x onerror=alert(1)>";
+const MARKUP =
+  `${TAG} </p><script>alert(2)</script> &lt;b&gt; *bold* _it_ <!channel> <@U0BOB> ` +
+  "<javascript:alert(3)|click> [click](javascript:alert(4)) javascript:alert(5)";
+const ADDRESS = "https://example.com/runbook?a=1&b=2";
+const marked = (field) => `${field} ${MARKUP}`;
+
+let world, demo, tab, incident, alerted;
+
+async function writeMarkupEverywhere() {
+  await demo.admin(1, "POST", "/apply", {
+    settings: { severities: [{ name: "1", label: "<b>one</b>" }] },
+    models: {
+      daily: {
+        description: marked("model"),
+        events: "*",
+        group_by: ["day", "type"],
+        aggregate: "count",
+      },
+      total: { events: "*", aggregate: ["count", "max(since_declared)"] },
+    },
+  });
+  await demo.admin(1, "POST", "/onboard?team=T0MUSTER", {
+    users: { U0BOB: { ":pizza:": { name: `persona ${TAG}` } } },
+  });
+  const { hash } = await demo.personalLink(`name ${TAG}`, 1, "U0EVE");
+  await demo.api(1, "POST", "/session", { link: hash.slice("#/link/".length) });
+  incident = await demo.declare({ title: `title ${TAG}`, severity: "1", lead: "U0ANN" });
+  await demo.api(1, "POST", `${incident}/tasks`, { text: marked("task") });
+  await demo.api(1, "POST", `${incident}/tasks`, { text: "disputed" });
+  await demo.api(1, "POST", `${incident}/updates`, { text: `${marked("update")} ${ADDRESS}.` });
+  await demo.api(1, "POST", `${incident}/timeline`, { text: marked("note") });
+  alerted = await demo.fire(
+    { alertname: `label ${TAG}` },
+    {
+      summary: `summary ${TAG}`,
+      description: marked("description"),
+      runbook_url: "javascript:alert(6)",
+    },
+    "javascript:alert(7)",
+  );
+  await demo.type("cut 1 3", "cut 2 3");
+  await demo.api(1, "PATCH", `${incident}/tasks/2`, { text: marked("one side") });
+  await demo.api(3, "PATCH", `${incident}/tasks/2`, { text: marked("other side") });
+  await demo.type("heal");
+}
+
+before(async () => {
+  world = await World.start();
+  demo = world.demo;
+  await writeMarkupEverywhere();
+  tab = await world.open(1);
+});
+
+after(() => world.stop());
+
+async function checkPage() {
+  const { page } = tab;
+  assert.equal(await page.locator("body :is(script, b, img[onerror], img[src=x])").count(), 0);
+  const targets = await page.locator("a").evaluateAll((links) => links.map(({ href }) => href));
+  const foreign = targets.filter((url) => !url.startsWith(`${tab.origin}/`) && url !== ADDRESS);
+  assert.deepEqual(foreign, []);
+  for (const colorScheme of ["light", "dark"]) {
+    await page.emulateMedia({ colorScheme });
+    assert.deepEqual(await tab.accessibilityFindings(), [], colorScheme);
+  }
+  assert.deepEqual(tab.problems, []);
+}
+
+test("sign-in", async () => {
+  await tab.go(`/link/${encodeURIComponent(TAG)}`);
+  await tab.sees("This link has expired or has been used");
+  await checkPage();
+  await tab.signIn(demo.token(1));
+});
+
+test("incident list", async () => {
+  await tab.sees(`title ${TAG}`);
+  await tab.sees(`summary ${TAG}`);
+  await tab.sees("<b>one</b>");
+  await checkPage();
+});
+
+test("declare form", async () => {
+  await tab.press("Declare incident");
+  await tab.role("button", /^Lead:/).click();
+  await tab.role("dialog", "Lead").getByRole("button", { name: "ann" }).waitFor();
+  await checkPage();
+});
+
+test("incident", async () => {
+  await tab.go(incident);
+  await tab.role("heading", `title ${TAG}`).waitFor();
+  await tab.sees(marked("task"), "Tasks");
+  await tab.sees(marked("update"), "Latest update");
+  await tab.sees(`task ${TAG}`, "Timeline"); // The timeline shortens a task's text.
+  for (const field of ["update", "note"]) await tab.sees(marked(field), "Timeline");
+  for (const side of ["one side", "other side"]) await tab.sees(marked(side), "Conflicts");
+  assert.equal(await tab.role("link", ADDRESS).first().getAttribute("href"), ADDRESS);
+  await checkPage();
+});
+
+test("incident of an alert, and its history", async () => {
+  await tab.go(alerted);
+  await tab.role("heading", /summary <img/).waitFor();
+  await tab.sees(`label ${TAG}`, "Timeline");
+  await tab.sees(`description ${TAG}`);
+  await tab.press("History");
+  await tab.role("button", "Back to live").waitFor();
+  await checkPage();
+});
+
+test("insights", async () => {
+  await tab.go("/insights");
+  await tab.sees(marked("model"));
+  await tab.role("region", "Daily").locator("canvas[width]").waitFor();
+  await tab.role("region", "Incidents by severity").getByRole("button", { name: "Table" }).click();
+  await tab.role("cell", "<b>one</b>").waitFor();
+  await tab.sees("Max time since declared", "Total");
+  await checkPage();
+});
+
+test("cluster", async () => {
+  await tab.go("/cluster");
+  await tab.role("img", /peer-3: Linked/).waitFor();
+  await tab.sees(`name ${TAG}`, "Sign-ins");
+  await tab.sees("No webhooks");
+  await checkPage();
+});
+
+test("personas", async () => {
+  await tab.go("/personas");
+  await tab.sees(`persona ${TAG}`);
+  await tab.sees("Awaiting consent");
+  const picture = tab.role("img", "Picture for :palm_tree:");
+  assert.ok(await picture.evaluate((image) => image.decode().then(() => image.naturalWidth > 0)));
+  await checkPage();
+});

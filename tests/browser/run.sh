@@ -1,0 +1,33 @@
+#!/bin/sh
+# Runs a script of this folder in Node, with Playwright and axe-core. Exit code 77 means skipped.
+#
+#   tests/browser/run.sh SCRIPT MUSTER [ARGUMENT...]
+#
+# MUSTER is the program under test. The npm packages are installed once, beside it.
+set -eu
+
+if [ $# -lt 2 ]; then
+  echo "Usage: $0 SCRIPT MUSTER [ARGUMENT...]" >&2
+  exit 2
+fi
+here=$(dirname "$0")
+script=$here/$1.mjs
+MUSTER=$(realpath "$2")
+MUSTER_PACKAGES=$(dirname "$MUSTER")/tests/browser_packages
+shift 2
+
+if ! CHROMIUM=$(command -v chromium); then
+  echo "skipped: chromium is not installed"
+  exit 77
+fi
+if [ "$script" = "$here/story_test.mjs" ] && ! command -v prometheus-alertmanager >/dev/null; then
+  echo "skipped: prometheus-alertmanager is not installed"
+  exit 77
+fi
+if ! "$here/../support/npm_install.sh" "$MUSTER_PACKAGES" \
+  playwright-core@1.64.1 axe-core@4.14.1; then
+  echo "skipped: npm cannot install Playwright and axe-core"
+  exit 77
+fi
+export MUSTER MUSTER_PACKAGES CHROMIUM
+exec node "$script" "$@"

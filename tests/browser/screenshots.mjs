@@ -1,0 +1,77 @@
+// Takes screenshots of every page, at desktop and phone width, with sample data.
+//
+//   tests/browser/run.sh screenshots build/release/muster FOLDER
+import { mkdirSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { World } from "./support/browser.mjs";
+import { fillWithSamples, showSampleFigures } from "./support/sample_data.mjs";
+
+const SCREENS = {
+  desktop: { viewport: { width: 1280, height: 800 } },
+  dark: { viewport: { width: 1280, height: 800 }, colorScheme: "dark" },
+  phone: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
+};
+
+const folder = resolve(process.argv[2] ?? "build/screenshots");
+mkdirSync(folder, { recursive: true });
+const world = await World.start();
+const tabs = new Map();
+
+// `prepare` brings a tab into the state to show.
+async function shoot(name, prepare, fullPage = true) {
+  for (const [screen, tab] of tabs) {
+    await prepare(tab);
+    await tab.role("status", "Loading").first().waitFor({ state: "hidden" });
+    await tab.page.waitForTimeout(300);
+    await tab.page.screenshot({ path: join(folder, `${name}-${screen}.png`), fullPage });
+    const overflow = await tab.page.evaluate(
+      () => document.documentElement.scrollWidth > document.documentElement.clientWidth,
+    );
+    if (overflow) console.log(`${name}-${screen} scrolls sideways`);
+  }
+}
+
+const visit = (path, text) => (tab) => tab.go(path).then(() => tab.sees(text));
+
+try {
+  const { demo } = world;
+  const incident = await fillWithSamples(demo);
+  for (const [screen, options] of Object.entries(SCREENS)) {
+    tabs.set(screen, await world.open(1, "/", options));
+  }
+  await shoot("sign-in", (tab) => tab.sees("Access token"));
+  const token = await demo.grant("ops", "operator");
+  for (const tab of tabs.values()) {
+    await showSampleFigures(tab.page);
+    await tab.signIn(token);
+  }
+  await world.openAsUser("ann", 1);
+
+  await shoot("incident", visit(incident, "Replay the failed orders"));
+  await shoot("overview", () => {}, false);
+  await shoot("history", (tab) => tab.press("History"), false);
+  await shoot("insights", visit("/insights", "Finished tasks"));
+  await shoot("personas", visit("/personas", "ann (on call)"));
+  await shoot("no-match", visit("/incidents?q=nothing", "No incidents match"));
+  await shoot("declare", (tab) => tab.press("Declare incident"), false);
+
+  await demo.type("slack down", "cut 1 3", "cut 2 3");
+  const alerted = await demo.fire(
+    { alertname: "ReplicaLag", severity: "warning" },
+    {
+      summary: "db-2 is more than 60 seconds behind",
+      runbook_url: "https://runbooks.example.com/db",
+    },
+  );
+  await shoot("alert", visit(alerted, "This incident has no Slack channel yet."), false);
+  await demo.api(1, "PATCH", `${incident}/tasks/2`, { status: "green" });
+  await demo.api(3, "PATCH", `${incident}/tasks/2`, { status: "red" });
+  await shoot("cluster", visit("/cluster", "Cut off or down"));
+  await demo.type("heal");
+  await shoot("incidents", visit("/incidents", "1 conflict"));
+  await shoot("conflict", visit(incident, "1 conflict to settle"), false);
+  await shoot("picker", (tab) => tab.role("button", /^Lead:/).click(), false);
+  console.log(`The screenshots are in ${folder}`);
+} finally {
+  await world.stop();
+}

@@ -1,0 +1,42 @@
+// Debian's Alertmanager on loopback, with Muster as its only receiver.
+import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { Child } from "./child.mjs";
+
+export class Alertmanager extends Child {
+  #url;
+
+  static async start(url, token) {
+    const manager = new Alertmanager();
+    const webhook = { url, http_config: { authorization: { credentials: token } } };
+    const file = join(manager.folder, "alertmanager.yml");
+    writeFileSync(
+      file,
+      JSON.stringify({
+        route: { receiver: "muster", group_by: ["alertname"], group_wait: "0s" },
+        receivers: [{ name: "muster", webhook_configs: [webhook] }],
+      }),
+    );
+    manager.spawn("prometheus-alertmanager", [
+      `--config.file=${file}`,
+      `--storage.path=${manager.folder}`,
+      "--web.listen-address=127.0.0.1:0",
+      "--web.external-url=http://alertmanager.example.com",
+      "--cluster.listen-address=",
+    ]);
+    const [, address] = await manager.printed(/Listening on.*(127\.0\.0\.1:[1-9]\d*)\s/);
+    manager.#url = `http://${address}`;
+    return manager;
+  }
+
+  // Reports an alert, as Prometheus does.
+  async fire(labels, annotations) {
+    const response = await fetch(`${this.#url}/api/v2/alerts`, {
+      method: "POST",
+      headers: { "Content-Type": "application/json" },
+      body: JSON.stringify([{ labels, annotations }]),
+    });
+    assert.ok(response.ok, await response.text());
+  }
+}

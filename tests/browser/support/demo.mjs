@@ -1,0 +1,120 @@
+// Three real peers and a fake Slack, run by `muster demo`.
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { Child } from "./child.mjs";
+
+const muster = async (...args) => (await promisify(execFile)(process.env.MUSTER, args)).stdout;
+
+export class Demo extends Child {
+  #ports = [];
+  #slackUrls = [];
+
+  static async start() {
+    const demo = new Demo();
+    demo.spawn(process.env.MUSTER, ["demo", "--dir", demo.folder]);
+    for (const peer of [1, 2, 3]) {
+      const line = new RegExp(`peer ${peer} .* slack (\\S+) +admin \\S+:(\\d+)\\s`);
+      [, demo.#slackUrls[peer], demo.#ports[peer]] = await demo.printed(line);
+    }
+    return demo;
+  }
+
+  url(peer, host = "127.0.0.1") {
+    return `http://${host}:${this.#ports[peer]}`;
+  }
+
+  token(peer) {
+    return readFileSync(join(this.#store(peer), "operator.token"), "utf8").trim();
+  }
+
+  // Types lines at the demo's prompt, and returns what the demo has printed for them.
+  async type(...lines) {
+    const offset = this.output.length;
+    this.send(`${lines.join("\n")}\n# done\n`);
+    return (await this.printed(/^([^]*)^# done$/m, offset))[1];
+  }
+
+  // Sends `/ir web` to `peer` as Slack would, and returns the personal link in the reply.
+  async personalLink(name, peer, id = `U0${name.toUpperCase()}`) {
+    const reply = await muster(
+      "slack",
+      "--json",
+      `--url=${this.#slackUrls[peer]}`,
+      `--user=${id}`,
+      `--user-name=${name}`,
+      "--channel=C0GENERAL",
+      `--secret-file=${join(this.folder, "signing-secret")}`,
+      "/ir web",
+    );
+    return new URL(reply.match(/<(http[^|]+)\|/)?.[1] ?? assert.fail(`no link in ${reply}`));
+  }
+
+  // Grants a token that works on all peers, and returns it.
+  async grant(name, role) {
+    const file = join(this.folder, `${name}.token`);
+    await muster(
+      "admins",
+      "grant",
+      name,
+      "--role",
+      role,
+      "--to",
+      file,
+      "--wait",
+      "all",
+      "--timeout",
+      "60s",
+      "--data",
+      this.#store(1),
+    );
+    return readFileSync(file, "utf8").trim();
+  }
+
+  // Calls the admin listener as its operator, and returns the JSON of a successful response.
+  async admin(peer, method, path, body) {
+    const response = await fetch(this.url(peer) + path, {
+      method,
+      headers: {
+        Authorization: `Bearer ${this.token(peer)}`,
+        "Content-Type": "application/json",
+        "X-Muster-CSRF": "1",
+      },
+      body: JSON.stringify(body),
+    });
+    const text = await response.text();
+    assert.ok(response.ok, `${method} ${path}: ${response.status} ${text}`);
+    return JSON.parse(text);
+  }
+
+  api(peer, method, path, body) {
+    return this.admin(peer, method, `/api/v1${path}`, body);
+  }
+
+  // Returns the new incident's path, which is the same in the API and in the console.
+  async declare(fields) {
+    return `/incidents/${(await this.api(1, "POST", "/incidents", fields)).incident.id}`;
+  }
+
+  // Delivers a firing alert in Alertmanager's format, and returns its incident's path.
+  async fire(labels, annotations, generatorURL = "") {
+    const startsAt = new Date().toISOString();
+    const { incident } = await this.api(1, "POST", "/alerts/alertmanager", {
+      version: "4",
+      status: "firing",
+      groupKey: JSON.stringify(labels),
+      groupLabels: labels,
+      commonLabels: labels,
+      commonAnnotations: annotations,
+      externalURL: generatorURL,
+      alerts: [{ status: "firing", labels, annotations, startsAt, generatorURL, fingerprint: "1" }],
+    });
+    return `/incidents/${incident}`;
+  }
+
+  #store(peer) {
+    return join(this.folder, `peer-${peer}`, "store");
+  }
+}

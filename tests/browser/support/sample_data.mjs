@@ -1,0 +1,125 @@
+// Made-up incidents, personas and figures for screenshots.
+
+const USERS = ["U0ANN", "U0BOB", "U0DANA", "U0LEE"];
+
+const EARLIER_INCIDENTS = [
+  ["Webhook deliveries are delayed", "3", "resolved"],
+  ["Login fails for SSO users", "1", "resolved"],
+  ["Disk full on db-3", "2", "resolved"],
+  ["Invoices are sent twice", "3", "resolved"],
+  ["High latency on the image CDN", "4", "resolved"],
+  ["Search results are stale in eu-west", "3", "monitoring"],
+];
+
+const CHECKOUT_COMMANDS = [
+  "channel #inc-checkout-errors",
+  "@ann 1> /ir declare Checkout fails for 5% of requests sev 1 @ann",
+  "@ann 1> /ir role comms @dana",
+  "@ann 1> /ir add Compare error rates before and after the deploy @lee",
+  "@ann 1> /ir add Roll back payments-api to v2.41 @bob !yellow",
+  "@dana 1> /ir add Post to the status page @dana",
+  "sleep 1",
+  "@lee 1> /ir note Errors began at the deploy, and only card payments are affected",
+  "@lee 1> /ir done 1",
+  "@bob 1> /ir add Replay the failed orders",
+  "sleep 1",
+  "@ann 1> /ir status identified The deploy halved the connection pool. We are rolling back.",
+];
+
+// Returns the path of the main incident.
+export async function fillWithSamples(demo) {
+  await demo.admin(1, "POST", "/apply", {
+    playbooks: { database: { tasks: ["Check replica lag", "Page the DBA on call"] } },
+  });
+  for (const [i, [title, severity, phase]] of EARLIER_INCIDENTS.entries()) {
+    const path = await demo.declare({ title, severity, lead: USERS[i % USERS.length] });
+    for (let task = 0; task < 2 + (i % 3); ++task) {
+      const status = task <= i % 4 ? "done" : "assigned";
+      await demo.api(1, "POST", `${path}/tasks`, { text: `Step ${task + 1}`, status });
+    }
+    await demo.api(1, "PATCH", path, { phase });
+  }
+  await demo.admin(1, "POST", "/onboard?team=T0MUSTER", {
+    U0BOB: { ":pizza:": { name: "bob (at lunch)" }, ":pager:": { name: "bob (on call)" } },
+    U0DANA: { ":airplane:": { name: "dana (traveling)" } },
+  });
+  await demo.type(...CHECKOUT_COMMANDS, "@bob 1> connect", "@ann 1> status :rotating_light:");
+  return `/incidents/${(await demo.api(1, "GET", "/incidents?q=checkout")).incidents[0].id}`;
+}
+
+function model(name, description, group_by, measures, cells, state = { state: "live" }) {
+  const columns = [...group_by, ...measures];
+  const rows = cells.map((row) => Object.fromEntries(columns.map((key, i) => [key, row[i]])));
+  return { name, built_in: false, definition: { description, group_by }, columns, rows, ...state };
+}
+
+function sampleModels() {
+  const weeks = Array.from({ length: 10 }, (_, i) =>
+    new Date(Date.UTC(2026, 0, 5 + 7 * i)).toISOString().slice(0, 10),
+  );
+  return [
+    model(
+      "incidents-per-week",
+      "Declared incidents, by severity",
+      ["week", "severity"],
+      ["count"],
+      weeks.flatMap((week, i) =>
+        [1, 2, 3].map((sev) => [week, `${sev}`, (i * 7 + sev) % (sev + 2)]),
+      ),
+    ),
+    model(
+      "time-to-resolve",
+      "From the declaration to the resolution",
+      ["week"],
+      ["median_since_declared", "p90_since_declared"],
+      weeks.map((week, i) => [week, 7000 - 420 * i + ((i * 977) % 1900), 16_000 - 700 * i]),
+    ),
+    model(
+      "time-in-phase",
+      "",
+      ["phase"],
+      ["mean_duration"],
+      [
+        ["identified", 1500],
+        ["investigating", 2300],
+        ["monitoring", 3900],
+      ],
+    ),
+    model(
+      "tasks-per-person",
+      "",
+      ["person"],
+      ["count"],
+      USERS.map((user, i) => [user, 41 - 9 * i]),
+      { state: "back_filling", progress: { done: 1240, total: 2000 } },
+    ),
+    model("finished-tasks", "", [], ["count", "median_task_age"], [[318, 2460]]),
+  ];
+}
+
+function sampleWebhooks() {
+  const ago = (minutes) => new Date(Date.now() - minutes * 60_000).toISOString();
+  const healthy = { waiting: 0, last_success_at: ago(2), last_failure: null, given_up: 0 };
+  const failure = { at: ago(1), error: "HTTP 503", attempts: 4 };
+  return [
+    { name: "status-page", host: "status.example.com", events: ["incident.*"], ...healthy },
+    {
+      name: "tickets",
+      host: "tracker.example.com",
+      events: ["followup.created"],
+      ...healthy,
+      waiting: 3,
+      last_failure: failure,
+    },
+  ];
+}
+
+// The demo has no weeks of history and no webhooks, so the page gets made-up responses for these.
+export async function showSampleFigures(page) {
+  const models = sampleModels();
+  const builtIn = { name: "stats", state: "live", built_in: true };
+  const answer = (path, json) => page.route(`**/api/v1${path}`, (route) => route.fulfill({ json }));
+  await answer("/webhooks", { webhooks: sampleWebhooks() });
+  await answer("/models", { models: [builtIn, ...models] });
+  for (const each of models) await answer(`/models/${each.name}`, each);
+}
