@@ -153,6 +153,61 @@ test("a hidden tab gives up its long poll, and catches up when it is shown", asy
   await tab.sees("Added meanwhile", "Tasks");
 });
 
+test("a long poll that always answers at once does not make the page spin", async () => {
+  const times = [];
+  await tab.page.route("**/changes?*", (route) => {
+    times.push(Date.now());
+    return route.fulfill({ json: { version: "of another peer" } });
+  });
+  await openNewIncident("Spinning");
+  await until("a pause", () => times.at(-1) - times.at(-2) > 500);
+  await tab.page.unroute("**/changes?*");
+  assert.ok(times.length < 20, `${times.length} polls`);
+});
+
+test("charts follow a model's grouping", async () => {
+  const plot = (columns, ...cells) =>
+    tab.page.evaluate(
+      async ([columns, cells]) => {
+        const { plotOf } = await import("./pages/insights/series.js");
+        const rows = cells.map((row) =>
+          Object.fromEntries(columns.map((name, i) => [name, row[i]])),
+        );
+        const result = { definition: { group_by: columns.slice(0, -1) }, columns, rows };
+        const { kind, labels, series, omitted } = plotOf(
+          result,
+          columns.at(-1),
+          (_, value) => `${value}`,
+        );
+        return [kind, labels, series.map(({ name, values }) => [name, ...values]), omitted];
+      },
+      [columns, cells],
+    );
+  assert.deepEqual(
+    await plot(["phase", "month", "count"], ["a", "2025-12", 1], [null, "2026-02", 2]),
+    [
+      "columns",
+      ["2025-12", "2026-01", "2026-02"],
+      [
+        ["a", 1, null, null],
+        ["null", null, null, 2],
+      ],
+      false,
+    ],
+  );
+  assert.deepEqual(
+    await plot(["week", "p90_duration"], ["2026-03-02", 5], ["2026-03-09", 6], ["(other)", 7]),
+    ["lines", ["Mar 2", "Mar 9"], [["P90 duration", 5, 6]], true],
+  );
+  const people = Array.from({ length: 13 }, (_, i) => [`U${i}`, i]);
+  assert.deepEqual(await plot(["person", "count"], ...people), [
+    "bars",
+    people.slice(1).map(([id]) => id),
+    [["Count", ...people.slice(1).map(([, n]) => n)]],
+    true,
+  ]);
+});
+
 test("a reader can change nothing, and keeps nothing once revoked", async () => {
   const path = await openNewIncident("Read only", "Look");
   const reader = await world.open(2, path);

@@ -65,12 +65,15 @@ try {
   );
   await shoot("alert", visit(alerted, "This incident has no Slack channel yet."), false);
   await demo.api(1, "PATCH", `${incident}/tasks/2`, { status: "green" });
-  await demo.api(3, "PATCH", `${incident}/tasks/2`, { status: "red" });
+  await demo.type("@bob 3> /ir 2 !red");
   await shoot("cluster", visit("/cluster", "Cut off or down"));
   await demo.type("heal");
   await shoot("incidents", visit("/incidents", "1 conflict"));
   await shoot("conflict", visit(incident, "1 conflict to settle"), false);
   await shoot("picker", (tab) => tab.role("button", /^Lead:/).click(), false);
+  await shoot("not-found", visit("/incidents/T0MUSTER/C0NONE", "Incident not found"), false);
+  await demo.type("kill 1");
+  await shoot("offline", visit("/incidents", "Cannot reach peer-1."), false);
   console.log(`The screenshots are in ${folder}`);
 } finally {
   await world.stop();

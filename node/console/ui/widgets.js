@@ -10,7 +10,7 @@ import { icon } from "./icons.js";
 /** @import { IconName } from "./icons.js" */
 /** @typedef {"neutral" | "accent" | "info" | "success" | "warning" | "danger"} Tone */
 
-const AVATAR_TONES = ["accent", "info", "success", "warning", "danger"];
+const AVATAR_TONES = ["accent", "info", "success", "warning"];
 const WEB_ADDRESS = /(\bhttps?:\/\/[^\s<>"|`\p{Cf}]*[^\s<>"|`\p{Cf}.,;:!?'”’)\]*_])/iu;
 
 /**

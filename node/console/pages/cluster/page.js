@@ -46,7 +46,11 @@ function healthView(findings) {
               icon(wrong ? "alert" : "info"),
               h(
                 "div.grow",
-                h("p.prose", h("span.visually-hidden", wrong ? "Problem: " : "Note: "), what),
+                h(
+                  "p.prose",
+                  h("span.visually-hidden", wrong ? "Problem: " : "Note: "),
+                  what.replace(/^th(?=e |is )/, "Th"),
+                ),
                 h("p.muted.small.prose", sentence(todo)),
                 h("p.muted.mono", name),
               ),

@@ -114,14 +114,13 @@ export function plotOf(result, measure, label) {
       columnTitle(measure),
     values: points.map((point) => /** @type {number | null} */ (cells.get(key + point) ?? null)),
   }));
+  const withinYear = axis === "day" || (axis === "week" && points.length <= 52);
   const stacked = isAdditive(measure);
   return {
     kind: timeField ? (stacked ? "columns" : "lines") : "bars",
     stacked,
     seconds: isSeconds(measure),
-    labels: points.map((point) =>
-      axis === "day" || axis === "week" ? shortDay(point) : label(axis, point),
-    ),
+    labels: points.map((point) => (withinYear ? shortDay(point) : label(axis, point))),
     series,
     omitted:
       rows.length < result.rows.length ||
