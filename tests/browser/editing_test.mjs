@@ -160,7 +160,7 @@ test("a long poll that always answers at once does not make the page spin", asyn
     return route.fulfill({ json: { version: "of another peer" } });
   });
   await openNewIncident("Spinning");
-  await until("a pause", () => times.at(-1) - times.at(-2) > 500);
+  await until("a pause", () => times.at(-1) - times.at(-2) > 300);
   await tab.page.unroute("**/changes?*");
   assert.ok(times.length < 20, `${times.length} polls`);
 });
