@@ -13,7 +13,7 @@
 #include "crdt/repository/keyspace.h"
 #include "node/state/records.h"
 #include "node/state/retention.h"
-#include "slack/incident/model/links.h"
+#include "slack/incident/links/links.h"
 #include "slack/incident/model/purge.h"
 #include "slack/text/ascii.h"
 

@@ -8,7 +8,7 @@
 #include "slack/incident/front/commands.h"
 #include "slack/incident/front/interactions.h"
 #include "slack/incident/front/message_events.h"
-#include "slack/incident/model/links.h"
+#include "slack/incident/links/links.h"
 #include "slack/incident/notify/feature.h"
 #include "slack/incident/replay/feature.h"
 

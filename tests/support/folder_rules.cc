@@ -19,7 +19,8 @@ const std::vector<std::string_view> kFolderOrder = {
 
     "slack/text", "slack/inbound", "slack/outbound", "slack/feature",
     "slack/incident/vocabulary", "slack/incident/grammar", "slack/incident/settings",
-    "slack/incident/model", "slack/incident/change", "slack/incident/fold", "slack/incident/view",
+    "slack/incident/model", "slack/incident/links", "slack/incident/people",
+    "slack/incident/change", "slack/incident/fold", "slack/incident/view",
     "slack/incident/board", "slack/incident/replay", "slack/incident/notify",
     "slack/incident/alerts", "slack/incident/webhooks", "slack/incident/index",
     "slack/incident/front", "slack/incident/api", "slack/incident",

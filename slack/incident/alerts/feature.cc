@@ -7,7 +7,7 @@
 #include "slack/incident/alerts/intake.h"
 #include "slack/incident/alerts/reconcile.h"
 #include "slack/incident/alerts/unmatched.h"
-#include "slack/incident/model/merge_queue.h"
+#include "slack/incident/links/merge_queue.h"
 #include "slack/incident/settings/store.h"
 #include "slack/incident/vocabulary/alert_source.h"
 

@@ -2,9 +2,9 @@
 
 #include "slack/incident/alerts/episodes.h"
 #include "slack/incident/alerts/unmatched.h"
+#include "slack/incident/links/links.h"
+#include "slack/incident/links/merge.h"
 #include "slack/incident/model/incident.h"
-#include "slack/incident/model/links.h"
-#include "slack/incident/model/merge.h"
 
 namespace slack::incident::alerts {
 namespace {

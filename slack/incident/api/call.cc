@@ -1,7 +1,7 @@
 #include "slack/incident/api/call.h"
 
 #include "slack/inbound/slash_command.h"
-#include "slack/incident/model/links.h"
+#include "slack/incident/links/links.h"
 
 namespace slack::incident {
 

@@ -6,7 +6,7 @@
 
 #include "slack/feature/route.h"
 #include "slack/incident/index/summary.h"
-#include "slack/incident/model/people.h"
+#include "slack/incident/people/people.h"
 
 namespace slack::incident {
 

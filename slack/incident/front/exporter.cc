@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/inbound/slash_command.h"
-#include "slack/incident/model/people.h"
+#include "slack/incident/people/people.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/postmortem.h"
 #include "slack/text/json_reader.h"

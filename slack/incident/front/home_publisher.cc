@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/incident/front/respond.h"
-#include "slack/incident/model/links.h"
+#include "slack/incident/links/links.h"
 #include "slack/incident/model/notice_record.h"
 #include "slack/incident/view/home.h"
 #include "slack/incident/view/phrases.h"

@@ -2,7 +2,7 @@
 
 #include "slack/incident/fold/rewind.h"
 #include "slack/incident/front/respond.h"
-#include "slack/incident/model/audience.h"
+#include "slack/incident/people/audience.h"
 #include "slack/incident/replay/read_models.h"
 #include "slack/incident/view/past_board.h"
 #include "slack/incident/view/phrases.h"

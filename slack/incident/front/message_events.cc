@@ -8,7 +8,7 @@
 #include "slack/incident/change/apply.h"
 #include "slack/incident/front/commands.h"
 #include "slack/incident/front/respond.h"
-#include "slack/incident/model/links.h"
+#include "slack/incident/links/links.h"
 #include "slack/incident/model/messages.h"
 #include "slack/incident/model/notice_record.h"
 #include "slack/incident/notify/message_fetcher.h"

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "slack/incident/front/respond.h"
-#include "slack/incident/model/people.h"
+#include "slack/incident/people/people.h"
 #include "slack/outbound/user_info.h"
 #include "slack/text/json_reader.h"
 

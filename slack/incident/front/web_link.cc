@@ -3,7 +3,7 @@
 #include "crdt/types/handled_set.h"
 #include "slack/feature/sign_in.h"
 #include "slack/incident/front/respond.h"
-#include "slack/incident/model/people.h"
+#include "slack/incident/people/people.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/outbound/mrkdwn.h"
 

@@ -7,7 +7,7 @@
 #include <tuple>
 
 #include "slack/feature/caller.h"
-#include "slack/incident/model/audience.h"
+#include "slack/incident/people/audience.h"
 #include "slack/incident/settings/settings.h"
 
 namespace slack::incident {

@@ -6,8 +6,8 @@
 #include "slack/feature/packed.h"
 #include "slack/feature/workspaces.h"
 #include "slack/inbound/slash_command.h"
-#include "slack/incident/model/audience.h"
-#include "slack/incident/model/links.h"
+#include "slack/incident/links/links.h"
+#include "slack/incident/people/audience.h"
 #include "slack/outbound/user_info.h"
 #include "slack/text/json_reader.h"
 

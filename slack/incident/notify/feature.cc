@@ -4,7 +4,7 @@
 #include <map>
 
 #include "slack/feature/timeline_key.h"
-#include "slack/incident/model/links.h"
+#include "slack/incident/links/links.h"
 #include "slack/incident/notify/notices.h"
 #include "slack/incident/notify/watched.h"
 

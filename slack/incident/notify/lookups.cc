@@ -4,8 +4,8 @@
 
 #include "crdt/types/handled_set.h"
 #include "slack/inbound/slash_command.h"
-#include "slack/incident/model/audience.h"
-#include "slack/incident/model/people.h"
+#include "slack/incident/people/audience.h"
+#include "slack/incident/people/people.h"
 #include "slack/text/json_reader.h"
 
 namespace slack::incident {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "slack/incident/links/merge_queue.h"
 #include "slack/incident/model/incident.h"
-#include "slack/incident/model/merge_queue.h"
 #include "slack/incident/settings/store.h"
 
 namespace slack::incident {

@@ -1,7 +1,7 @@
 #include "slack/incident/webhooks/clearance.h"
 
-#include "slack/incident/model/audience.h"
 #include "slack/incident/model/incident.h"
+#include "slack/incident/people/audience.h"
 
 namespace slack::incident::webhooks {
 namespace {

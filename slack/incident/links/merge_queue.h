@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-#include "slack/incident/model/links.h"
+#include "slack/incident/links/links.h"
 
 namespace slack::incident {
 

@@ -1,4 +1,4 @@
-#include "slack/incident/model/people.h"
+#include "slack/incident/people/people.h"
 
 #include <nlohmann/json.hpp>
 

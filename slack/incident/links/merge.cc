@@ -1,4 +1,4 @@
-#include "slack/incident/model/merge.h"
+#include "slack/incident/links/merge.h"
 
 #include "crdt/document/path.h"
 #include "slack/incident/model/incident.h"

@@ -1,4 +1,4 @@
-#include "slack/incident/model/links.h"
+#include "slack/incident/links/links.h"
 
 #include <algorithm>
 #include <map>
@@ -6,8 +6,8 @@
 #include "crdt/document/context_hash.h"
 #include "slack/feature/token_store.h"
 #include "slack/inbound/slash_command.h"
+#include "slack/incident/links/merge.h"
 #include "slack/incident/model/incident.h"
-#include "slack/incident/model/merge.h"
 
 namespace slack::incident {
 namespace {

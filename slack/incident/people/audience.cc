@@ -1,4 +1,4 @@
-#include "slack/incident/model/audience.h"
+#include "slack/incident/people/audience.h"
 
 #include "slack/feature/packed.h"
 #include "slack/incident/model/notice_record.h"
