@@ -7,7 +7,6 @@
 #include "crdt/base/check.h"
 #include "crdt/base/deadline.h"
 #include "crdt/base/planted.h"
-#include "slack/features.h"
 #include "slack/inbound/http.h"
 #include "slack/inbound/socket_mode.h"
 #include "slack/text/media_type.h"
@@ -175,13 +174,7 @@ void Driver::build(const crdt::Now& now, Replica::Mode mode) {
   rng_.fill(seed);
   CHECK(replica_ == nullptr);
   crdt::Transaction& txn = store_.begin();
-  ReplicaConfig config = config_;
-  if (!config.make_features) {
-    config.make_features = [webhooks = config.app.webhooks] {
-      return slack::make_features(webhooks);
-    };
-  }
-  replica_ = std::make_unique<Replica>(config, seed, now, txn, mode);
+  replica_ = std::make_unique<Replica>(config_, seed, now, txn, mode);
   outdated_ = false;
   replace_at_.reset();
   wake_at_ = now.steady;

@@ -11,6 +11,8 @@
 #include "gossip/crypto/noise_keys.h"
 #include "gossip/crypto/secret_mark.h"
 #include "node/state/records.h"
+#include "slack/feature/timeline_key.h"
+#include "slack/incident/model/channel_key.h"
 #include "slack/incident/model/events.h"
 
 namespace node {
@@ -60,10 +62,13 @@ std::string ReplicaCore::draw_secret() {
 }
 
 void ReplicaCore::on_insert(const crdt::Record& record) {
-  // A Slack request that changes an incident also leaves an Entry. Activities from the API and from
-  // alerts carry a peer's own clock, which must not drive retention.
+  // Each Slack request that changes an incident leaves one Entry. Other timeline records can carry a
+  // peer's own clock, which must not drive retention.
   const bool on_timeline = crdt::kind_of(record.key) == kTimelineKind;
-  if (on_timeline && slack::incident::is_activity(record.value)) return;
+  const bool of_incident =
+      on_timeline &&
+      slack::timeline_document(record.key).starts_with(slack::incident::kChannelKeyPrefix);
+  if (on_timeline && (!of_incident || slack::incident::is_activity(record.value))) return;
   if (on_timeline) ++counters.timeline_events;
   if (const auto origin = origin_of(record.key, record.value)) {
     newest_record = std::max(newest_record, origin->made);

@@ -27,7 +27,8 @@ crdt::BytesView cluster_secret_of(const ReplicaConfig& config) {
 FeatureHosts host_features(ReplicaCore& core, SlackCalls& calls) {
   ReplicaConfig& config = core.config;
   FeatureHosts hosts;
-  for (auto& feature : config.make_features ? config.make_features() : slack::make_features()) {
+  for (auto& feature :
+       config.make_features ? config.make_features() : slack::make_features(config.app.webhooks)) {
     const slack::Manifest manifest = feature->manifest();
     // Without the feature, its requests would be routed to another one.
     CHECK(
