@@ -4,8 +4,16 @@ import { test } from "node:test";
 import { World } from "./support/browser.mjs";
 import { until } from "./support/waiting.mjs";
 
-const TOUR = ["Send a command", "Take Slack down", "Fire the alert", "Cut off peer 3",
-  "Add both tasks", "Heal the links", "Bring Slack back", "Start again"];
+const TOUR = [
+  "Send a command",
+  "Take Slack down",
+  "Fire the alert",
+  "Cut off peer 3",
+  "Add both tasks",
+  "Heal the links",
+  "Bring Slack back",
+  "Start again",
+];
 const MARKUP = "<img src=x onerror=alert(1)> & <@U0BOB>";
 
 test("a visitor takes the tour and then uses the fake Slack", async (t) => {
@@ -39,8 +47,12 @@ test("a visitor takes the tour and then uses the fake Slack", async (t) => {
   await tab.press("On vacation");
   await tab.role("dialog").getByText("ann (on vacation)").waitFor();
   await tab.page.keyboard.press("Escape");
-  await until("the new picture", () => picture.evaluate((image, own) =>
-    image.getAttribute("src") !== own && image.naturalWidth > 0, ownPicture));
+  await until("the new picture", () =>
+    picture.evaluate(
+      (image, own) => image.getAttribute("src") !== own && image.naturalWidth > 0,
+      ownPicture,
+    ),
+  );
   assert.match(await world.demo.type("profile"), /ann \(on vacation\) · photo: beach\.jpg/);
   assert.deepEqual(await tab.accessibilityFindings(), []);
 

@@ -55,7 +55,7 @@ try {
   await shoot("no-match", visit("/incidents?q=nothing", "No incidents match"));
   await shoot("declare", (tab) => tab.press("Declare incident"), false);
 
-  await demo.type("slack down", "cut 1 3", "cut 2 3");
+  await demo.type("cut 1 3", "cut 2 3", "@ann 1> /ir 2 !green", "@bob 3> /ir 2 !red", "slack down");
   const alerted = await demo.fire(
     { alertname: "ReplicaLag", severity: "warning" },
     {
@@ -64,8 +64,6 @@ try {
     },
   );
   await shoot("alert", visit(alerted, "This incident has no Slack channel yet."), false);
-  await demo.api(1, "PATCH", `${incident}/tasks/2`, { status: "green" });
-  await demo.type("@bob 3> /ir 2 !red");
   await shoot("cluster", visit("/cluster", "Cut off or down"));
   await demo.type("heal");
   await shoot("incidents", visit("/incidents", "1 conflict"));

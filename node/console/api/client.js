@@ -16,7 +16,7 @@ export class ApiError extends Error {
    * @param {string} message
    */
   constructor(status, message) {
-    super(sentence(message));
+    super(sentence(message.replace(/^\$\./, ""))); // "$.title: ..." names a field by its JSON path.
     this.status = status;
     /** Whether the same request may succeed later. */
     this.transient = status === 0 || status === 429 || status >= 500;

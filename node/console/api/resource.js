@@ -7,7 +7,7 @@ import { sleep, visible } from "./timing.js";
 /** @import { ApiError, Query } from "./client.js" */
 
 const LONG_POLL_TIMEOUT_MS = 35_000; // The peer answers after 25 s.
-const ROUND_MS_MIN = 100; // At most ten loads a second, however fast the data changes.
+const ROUND_MS_MIN = 50; // At most 20 loads a second, however fast the data changes.
 const ROUND_MS_MAX = 3000;
 
 /** @template T */
