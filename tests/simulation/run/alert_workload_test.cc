@@ -26,6 +26,27 @@ TEST(AlertRun, HoldsUnderPartitionsAndCrashes) {
   }
 }
 
+// Random plans rarely give the two sides different first alerts.
+TEST(AlertRun, MergesIncidentsThatTwoSidesNamedDifferently) {
+  const Plan plan = parse_plan(R"plan(
+options nodes=3 alerts=2 length_us=45000000
+0:04.000000 fault partition for=0:40.000000 nodes=c
+0:10.000000 alert deliver group=g1 to=a text=web1@10
+0:10.000000 alert deliver group=g2 to=a text=web1@10
+0:12.000000 alert deliver group=g1 to=a text=web1@10-12 web2@11
+0:12.000000 alert deliver group=g2 to=b text=web1@10-12 web2@11
+0:15.000000 alert resolve group=g2 to=a text=k1
+0:20.000000 alert deliver group=g1 to=c text=web2@11
+0:20.000000 alert deliver group=g2 to=c text=web2@11
+0:22.000000 alert add group=g1 to=c text=k2
+0:24.000000 alert rename group=g1 to=c text=k3
+0:25.000000 fault crash for=0:05.000000 nodes=c
+0:35.000000 alert deliver group=g1 to=c text=web2@11-35
+)plan")
+                        .value();
+  EXPECT_EQ(run(plan, {}).failure.value_or(Failure{}).detail, "");
+}
+
 TEST(AlertRun, HasAPlanThatSurvivesItsTextAndChangesNoOtherSteps) {
   Plan plan = alert_plan(1);
   EXPECT_EQ(parse_plan(to_text(plan)).value(), plan);
