@@ -3,23 +3,29 @@
 # are installed once into the folder $1.
 set -eu
 
-mkdir -p "$1"
+mkdir -p "$1/examples"
 folder=$(cd "$1" && pwd)
 cd "$(dirname "$0")/../.."
 
 # Only the types of chart.js are used. Its version is that of Debian's libjs-chart.js.
 tests/support/npm_install.sh "$folder" \
-  eslint@9.39.1 @eslint/js@9.39.1 globals@16.5.0 typescript@5.6.3 chart.js@3.9.1
+  eslint@9.39.1 @eslint/js@9.39.1 globals@16.5.0 typescript@5.6.3 chart.js@3.9.1 \
+  @types/node@20.19.25 standardwebhooks@1.4.2
 
 # Node resolves the configuration's imports from the folder that holds it.
 cp tests/lint/eslint.config.mjs "$folder"
 "$folder/node_modules/.bin/eslint" --config "$folder/eslint.config.mjs" --max-warnings 0 node tests
 
 cat >"$folder/tsconfig.json" <<END
-{"include": ["$PWD/node/**/*.js", "$PWD/node/**/*.mjs", "$PWD/node/**/*.d.ts"],
+{"include": ["$PWD/node/**/*.js", "$PWD/node/**/*.d.ts"],
  "compilerOptions": {
    "allowJs": true, "checkJs": true, "strict": true, "noEmit": true, "types": [],
    "target": "es2023", "module": "es2022", "moduleResolution": "bundler",
    "moduleDetection": "force", "paths": {"chart.js": ["./node_modules/chart.js"]}}}
 END
 "$folder/node_modules/.bin/tsc" --project "$folder"
+
+# The examples for operators run in Node.
+cp node/deploy/*.mjs "$folder/examples"
+"$folder/node_modules/.bin/tsc" --allowJs --checkJs --strict --noEmit --skipLibCheck --types node \
+  --typeRoots "$folder/node_modules/@types" --target es2023 --module node16 "$folder"/examples/*.mjs

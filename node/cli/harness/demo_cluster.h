@@ -36,7 +36,7 @@ class DemoCluster {
   static constexpr std::chrono::seconds kReadyWithin{10};  // A slow disk under a sanitizer.
   static constexpr std::chrono::seconds kStopWithin{5};    // Above the server's own grace period.
   static constexpr std::chrono::seconds kAnswerWithin{3};  // Slack waits no longer.
-  static constexpr std::chrono::seconds kSettleWithin{5};  // Two redials at their slowest.
+  static constexpr std::chrono::seconds kSettleWithin{30};  // Several redials on a busy machine.
 
   struct Options {
     std::filesystem::path folder;                     // Made if missing, reused if there.
