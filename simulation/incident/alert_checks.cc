@@ -74,17 +74,18 @@ AlertIncident read_alert_incident(crdt::Repository& repository,
   return out;
 }
 
-// Whether `later` has an alert that the people who resolved `earlier` cannot have meant: one that
-// began afterwards, or that fired again after its resolution.
+// Whether `later` has an alert that the people who resolved `earlier` may not have meant: one that
+// began afterwards, or that fired again. In a partition, the other side can add that to `earlier`.
 bool follows_resolution(const AlertIncident& later, const AlertIncident& earlier) {
   if (!earlier.first_resolved) return false;
   return std::ranges::any_of(later.fired, [&](const std::string& firing) {
     const std::size_t at = firing.find('@') + 1;
+    const auto start = crdt::number_in<std::int64_t>(firing.substr(at));
     const bool again = std::ranges::any_of(earlier.ended, [&](const std::string& other) {
-      return other != firing && other.starts_with(firing.substr(0, at));
+      return other.starts_with(firing.substr(0, at)) &&
+             crdt::number_in<std::int64_t>(other.substr(at)) < start;
     });
-    return crdt::number_in<std::int64_t>(firing.substr(at)) >= earlier.first_resolved ||
-           (again && !earlier.fired.contains(firing));
+    return again || start >= earlier.first_resolved;
   });
 }
 
