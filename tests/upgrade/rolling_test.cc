@@ -182,8 +182,8 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsIncidentsLinksNotesAndPins) {
   for (const std::size_t peer : Deployment::kPeers) EXPECT_THAT(run(peer, "timeline"), is_complete);
 }
 
-// The released peer carries a session, an incident and an alert from peer 0 to peer 1. It gives the
-// new roles nothing.
+// The released peer carries a session, an incident, an alert and webhook receipts from peer 0 to
+// peer 1. It gives the new roles nothing.
 TEST_F(Upgrade, AReleasedPeerForwardsSessionsAndRefusesTheNewRoles) {
   const auto call = [&](std::size_t peer, const node::HttpCall& request) {
     const auto address = node::parse_host_port(cluster.admin_client(peer).address()).value();
@@ -193,6 +193,22 @@ TEST_F(Upgrade, AReleasedPeerForwardsSessionsAndRefusesTheNewRoles) {
   ASSERT_THAT(cluster.reply(2, "C1", "add from the release"), HasSubstr("#1"));
   await_convergence(cluster);
   ASSERT_TRUE(cluster.stop(0) && cluster.stop(1));
+  // The fake Slack answers any Web API call with status 200, so it can stand for a receiver.
+  const std::string secret = cluster.dir(0) + "/hook-secret";
+  node::replace_file(secret, "whsec_YSBzZWNyZXQgdGhhdCBpcyBvbmx5IGZvciB0ZXN0cyE=").value();
+  const nlohmann::json webhook = {{"name", "all"},
+                                  {"url", slack->url() + "hook"},
+                                  {"secret_file", secret},
+                                  {"events", {"incident.declared"}}};
+  for (const std::size_t peer : {0, 1}) cluster.merge_settings(peer, {{"webhooks", {webhook}}});
+  const auto is_delivered = [&](std::size_t peer, std::size_t count) {
+    const std::string metrics = cluster.admin_client(peer).call("GET", "/metrics").value().body;
+    const nlohmann::json state =
+        cluster.admin_client(peer).ask("GET", "/api/v1/webhooks").value()["webhooks"][0];
+    return state["waiting"] == 0 && state["last_success_at"].is_string() &&
+           metrics.find("\nmuster_webhooks_delivered_total " + std::to_string(count) + '\n') !=
+               std::string::npos;
+  };
   start_upgraded(0);
   await_convergence(cluster, {0, 2});
   std::map<std::string, std::string> tokens;
@@ -219,6 +235,7 @@ TEST_F(Upgrade, AReleasedPeerForwardsSessionsAndRefusesTheNewRoles) {
           "alerts": [{"status": "firing", "labels": {"alertname": "DiskFull"},
                       "startsAt": "2026-01-01T00:00:00Z", "fingerprint": "1f"}]})"};
   ASSERT_EQ(call(0, alert).status, 200);
+  ASSERT_TRUE(poll_until([&] { return is_delivered(0, 2); })) << cluster.logs();
   await_convergence(cluster, {0, 2});
   for (const auto& [role, token] : tokens) {
     EXPECT_EQ(call(2, {"GET", "/status", {{"Authorization", "Bearer " + token}}}).status, 401)
@@ -235,6 +252,8 @@ TEST_F(Upgrade, AReleasedPeerForwardsSessionsAndRefusesTheNewRoles) {
   const nlohmann::json all = cluster.admin_client(1).ask("GET", "/api/v1/incidents").value();
   EXPECT_EQ(all["incidents"].size(), 3);
   EXPECT_THAT(all.dump(), HasSubstr("from the release"));
+  ASSERT_EQ(call(1, {"POST", "/api/v1/incidents", browser, R"({"title": "Third"})"}).status, 201);
+  EXPECT_TRUE(poll_until([&] { return is_delivered(1, 1); })) << cluster.logs();
 }
 
 }  // namespace

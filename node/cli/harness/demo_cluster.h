@@ -33,9 +33,9 @@ namespace node::cli {
 
 class DemoCluster {
  public:
-  static constexpr std::chrono::seconds kReadyWithin{10};  // A slow disk under a sanitizer.
-  static constexpr std::chrono::seconds kStopWithin{5};    // Above the server's own grace period.
-  static constexpr std::chrono::seconds kAnswerWithin{3};  // Slack waits no longer.
+  static constexpr std::chrono::seconds kReadyWithin{10};   // A slow disk under a sanitizer.
+  static constexpr std::chrono::seconds kStopWithin{5};     // Above the server's own grace period.
+  static constexpr std::chrono::seconds kAnswerWithin{3};   // Slack waits no longer.
   static constexpr std::chrono::seconds kSettleWithin{30};  // Several redials on a busy machine.
 
   struct Options {
