@@ -23,6 +23,8 @@ crdt::WallTime session_time(const AdminContext& context) {
 crdt::Result<std::uint64_t> edit_sign_ins(AdminContext& context, const AdminRequest& request,
                                           const std::string& key,
                                           const std::function<void(crdt::Edit&)>& write) {
+  if (context.peer == nullptr)
+    return crdt::Error("this peer cannot store changes; try another one");
   const auto document = context.repository.document(key);
   if (!document) return document.error();
   crdt::Edit edit(

@@ -54,6 +54,7 @@ Operators::Question alert_question(const AlertStep& step, const std::string& inc
 void AlertWorkload::schedule() {
   if (plan_.options.alerts == 0) return;
   scheduler_.at(kAlertRetryPause, [this] { configure(0); });
+  sign_ins_.schedule();
   for (const AlertStep& step : plan_.alerts) {
     scheduler_.at(step.at, [this, &step] { perform(step, 0); });
   }
@@ -94,6 +95,7 @@ void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
 void AlertWorkload::audit(NodeIndex peer, const std::function<void(Duration)>& pass) {
   if (plan_.options.alerts == 0) return;
   pass(kAlertsSettle);
+  sign_ins_.audit(pass);
   auto failure = check_alert_incidents(read_alert_incidents(cluster_.store(peer)), acknowledged_);
   if (!failure) return;
   failure->at = scheduler_.now();

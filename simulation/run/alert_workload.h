@@ -1,4 +1,5 @@
-// Plays a plan's alert steps through the HTTP API, and checks the incidents after healing.
+// Plays a plan's alert steps through the HTTP API, and checks the incidents after healing. Its
+// responders also sign in and out.
 #pragma once
 
 #include <functional>
@@ -8,6 +9,7 @@
 
 #include "simulation/incident/alert_checks.h"
 #include "simulation/run/operators.h"
+#include "simulation/run/sign_in_workload.h"
 
 namespace simulation {
 
@@ -38,6 +40,7 @@ class AlertWorkload {
   std::map<std::string, std::string> newest_;   // By group: the incident of its last delivery.
   std::map<std::string, std::string> targets_;  // By idempotency key: the incident.
   std::vector<AcknowledgedAlertStep> acknowledged_;
+  SignInWorkload sign_ins_{plan_.options, scheduler_, verdict_, operators_};
 };
 
 }  // namespace simulation

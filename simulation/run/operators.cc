@@ -116,7 +116,9 @@ void Operators::ask(NodeIndex peer, const Question& question, Then then) {
   request.listener = node::Listener::kAdmin;
   request.method = question.method;
   request.target = question.target;
-  request.authorization = "Bearer " + question.token;
+  if (question.cookie.empty()) request.authorization = "Bearer " + question.token;
+  request.cookie = question.cookie;
+  request.csrf = true;
   request.idempotency_key = question.idempotency_key;
   request.uuid = {0, ++asked_};
   if (!question.body.is_null()) request.body = question.body.dump();
@@ -126,7 +128,12 @@ void Operators::ask(NodeIndex peer, const Question& question, Then then) {
   };
   scheduler_.after(kAnswerWithin, [once] { once({}); });
   cluster_.request(peer, std::move(request), [once](const auto& reply) {
-    once(reply ? Answer{reply->status, json::parse(reply->body, nullptr, false)} : Answer{});
+    if (!reply) return once({});
+    Answer answer{reply->status, json::parse(reply->body, nullptr, false)};
+    for (const auto& [name, value] : reply->headers) {
+      if (name == "Set-Cookie") answer.cookie = value.substr(0, value.find(';'));
+    }
+    once(answer);
   });
 }
 

@@ -57,6 +57,7 @@ class Operators {
   struct Answer {
     int status = 0;  // 0: none came.
     nlohmann::json body;
+    std::string cookie{};  // The name and value that it sets.
 
     [[nodiscard]] std::string trouble() const;  // As it was told.
   };
@@ -67,6 +68,7 @@ class Operators {
     nlohmann::json body;
     std::string token = kOperatorToken;
     std::string idempotency_key{};
+    std::string cookie{};  // Sent instead of the token.
   };
   void ask(NodeIndex peer, const Question& question, Then then);
 

@@ -136,7 +136,7 @@ void add_apply(CLI::App& app, Action& action) {
   command->add_flag("--json", options->json, "print the result as JSON");
   add_wait_options(*command, options->wait);
   command->footer(
-      "The file can have the keys models, playbooks and settings. The smallest one is:\n"
+      "The file can have the keys models, playbooks, settings and alerts. The smallest one is:\n"
       R"(  {"models": {"added": {"events": ["task.added"], "aggregate": "count"}}})"
       "\nIf anything in it is invalid, nothing is applied.\n\n" +
       std::string(wait_help()) +

@@ -45,6 +45,11 @@ std::string_view channel_emoji(const Event& event) {
       return "📣";
     case kPlaybookApplied:
       return "📋";
+    case kAlertFired:
+    case kAlertsCapped:
+      return "🔔";
+    case kAlertResolved:
+      return "🔕";
     default:
       return "";
   }

@@ -128,6 +128,27 @@ TEST(ApiAccess, EachRouteAdmitsExactlyItsRoles) {
   }
 }
 
+TEST(ApiAccess, APeerWithAFullDiskServesReadsAndRefusesWrites) {
+  ApiTeam team;
+  const std::string path = team.declare({{"title", "Stored"}});
+  const std::string cookie = team.sign_in({{"token", "operator.0123"}});
+  ASSERT_THAT(team.titles(), ElementsAre("Stored"));
+  team.cluster.store(0).set_disk_full(true);
+  team.cluster.submit(0, team.request("PATCH", path, {{"title", "Lost"}}, {}));
+  team.cluster.pass(100ms);
+  ASSERT_EQ(team.read("/session", {cookie})["peer"]["read_only"], true);
+  EXPECT_EQ(team.read(path, {cookie})["title"], "Stored");
+  EXPECT_EQ(team.read("/incidents", {cookie})["incidents"].size(), 1);
+  for (const auto& [route, roles] : kRouteRoles) {
+    const auto [method, target] = sample_of(route, path.substr(path.find("default")));
+    if (target.starts_with("//")) continue;
+    const int status = team.call(method, target == "/sign-ins/x" ? "/sign-ins/user-U1" : target,
+                                 {{"token", "operator.0123"}}, {cookie})
+                           .status;
+    EXPECT_TRUE(status == 503 || method == "GET") << route << ": " << status;
+  }
+}
+
 TEST(ApiAccess, TheSlackListenerServesNoneOfIt) {
   ApiTeam team;
   for (const char* target : {"/ui/", "/api/v1/incidents", "/api/v1/session"}) {
@@ -315,6 +336,10 @@ TEST(ApiConsole, AnAlertSourceOpensAnIncidentThatRespondersSee) {
             first["incident"]);
   EXPECT_THAT(team.titles("", {team.sign_in_from_slack("U1")}),
               ElementsAre(HasSubstr("DiskFull"), HasSubstr("DiskFull")));
+  team.run(20s);
+  const std::string channel =
+      team.read("/incidents/" + first["incident"].get<std::string>())["channel"]["id"];
+  EXPECT_THAT(team.posts("notice", channel), testing::Contains(HasSubstr("🔔")));
 }
 
 }  // namespace

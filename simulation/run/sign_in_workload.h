@@ -1,0 +1,48 @@
+// Signs browsers in and out on random peers, and checks after healing who is still signed in.
+//
+// Readers only sign out one by one. Operators' sessions are also revoked all at once.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "simulation/core/dice.h"
+#include "simulation/run/operators.h"
+
+namespace simulation {
+
+class SignInWorkload {
+ public:
+  SignInWorkload(const Options& options, Scheduler& scheduler, Verdict& verdict,
+                 Operators& operators)
+      : options_(options), scheduler_(scheduler), verdict_(verdict), operators_(operators) {}
+
+  void schedule();
+
+  // REQUIRES a healed cluster. `pass` runs it for some time.
+  void audit(const std::function<void(Duration)>& pass);
+
+ private:
+  enum class Fate { kValid, kEither, kEnded };
+
+  struct Browser {
+    std::string cookie;
+    NodeIndex peer = 0;  // Where it signed in.
+    bool is_operator = false;
+    Fate fate = Fate::kValid;
+  };
+
+  void sign_in(NodeIndex peer, bool as_operator);
+  void sign_out(NodeIndex peer, std::size_t browser);
+  void revoke_operators(NodeIndex peer);
+
+  const Options& options_;
+  Scheduler& scheduler_;
+  Verdict& verdict_;
+  Operators& operators_;
+  Dice dice_{options_.seed, "sign-ins"};
+  std::vector<Browser> browsers_;
+};
+
+}  // namespace simulation
