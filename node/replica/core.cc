@@ -62,8 +62,8 @@ std::string ReplicaCore::draw_secret() {
 }
 
 void ReplicaCore::on_insert(const crdt::Record& record) {
-  // Each Slack request that changes an incident leaves one Entry. Other timeline records can carry a
-  // peer's own clock, which must not drive retention.
+  // Each Slack request that changes an incident leaves one Entry. Other timeline records can carry
+  // a peer's own clock, which must not drive retention.
   const bool on_timeline = crdt::kind_of(record.key) == kTimelineKind;
   const bool of_incident =
       on_timeline &&

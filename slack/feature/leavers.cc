@@ -18,10 +18,13 @@ bool end_sign_ins_of_leaver(FeatureContext& context, const EventCallback& event)
   const std::string key = Credential{subject_of({.user = id}), {}}.key();
   const auto document = context.copy_of(key);
   if (!document) return false;
-  const auto is_member = [](const SignIn& session) { return !session.caller.guest; };
-  const bool affected =
-      deactivated ? !document->empty()
-                  : std::ranges::any_of(list_sessions(*document, context.slack_time()), is_member);
+  const auto has_member = [&](SignInKind kind) {
+    return std::ranges::any_of(list_sessions(*document, context.slack_time(), kind),
+                               [](const SignIn& one) { return !one.caller.guest; });
+  };
+  const bool affected = deactivated
+                            ? !document->empty()
+                            : has_member(SignInKind::kSession) || has_member(SignInKind::kLink);
   return !affected || context.update(key, context.slack_time(), revoke_sign_ins);
 }
 

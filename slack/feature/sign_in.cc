@@ -74,9 +74,10 @@ std::optional<SignIn> find_sign_in(const crdt::Document& document, SignInKind ki
   return sign_in;
 }
 
-std::vector<SignIn> list_sessions(const crdt::Document& document, crdt::WallTime now) {
+std::vector<SignIn> list_sessions(const crdt::Document& document, crdt::WallTime now,
+                                  SignInKind kind) {
   std::vector<SignIn> sessions;
-  for (const auto& [created, entry] : read_sign_ins(document, SignInKind::kSession)) {
+  for (const auto& [created, entry] : read_sign_ins(document, kind)) {
     if (is_valid_sign_in(entry.second, document, now)) sessions.push_back(entry.second);
   }
   return sessions;

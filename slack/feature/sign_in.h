@@ -60,8 +60,9 @@ struct Credential {
 // Returns nothing if the sign-in is unknown, expired or revoked.
 [[nodiscard]] std::optional<SignIn> find_sign_in(const crdt::Document& document, SignInKind kind,
                                                  std::string_view secret, crdt::WallTime now);
-// Returns the valid sessions, oldest first.
-[[nodiscard]] std::vector<SignIn> list_sessions(const crdt::Document& document, crdt::WallTime now);
+// Returns the valid ones, oldest first.
+[[nodiscard]] std::vector<SignIn> list_sessions(const crdt::Document& document, crdt::WallTime now,
+                                                SignInKind kind = SignInKind::kSession);
 
 // Also removes the sign-ins that are no longer valid at the edit's time.
 void add_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret, SignIn sign_in);

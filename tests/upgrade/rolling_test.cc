@@ -44,6 +44,21 @@ struct Upgrade : testing::Test {
     }
   }
 
+  node::HttpAnswer call(std::size_t peer, const node::HttpCall& request) const {
+    const auto address = node::parse_host_port(cluster.admin_client(peer).address()).value();
+    return node::HttpClient(address.host, address.port, Process::kPatience).call(request).value();
+  }
+
+  // Whether no webhook waits, and this peer has delivered `count`.
+  bool is_delivered(std::size_t peer, std::size_t count) const {
+    const std::string metrics = cluster.admin_client(peer).call("GET", "/metrics").value().body;
+    const nlohmann::json state =
+        cluster.admin_client(peer).ask("GET", "/api/v1/webhooks").value()["webhooks"][0];
+    return state["waiting"] == 0 && state["last_success_at"].is_string() &&
+           metrics.find("\nmuster_webhooks_delivered_total " + std::to_string(count) + '\n') !=
+               std::string::npos;
+  }
+
   std::unique_ptr<node::cli::DemoSlack> slack = node::cli::DemoSlack::open().value();
   Deployment cluster{{.api_url = slack->url(),
                       .bot_token = node::cli::kDemoToken,
@@ -185,10 +200,6 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsIncidentsLinksNotesAndPins) {
 // The released peer carries a session, an incident, an alert and webhook receipts from peer 0 to
 // peer 1. It gives the new roles nothing.
 TEST_F(Upgrade, AReleasedPeerForwardsSessionsAndRefusesTheNewRoles) {
-  const auto call = [&](std::size_t peer, const node::HttpCall& request) {
-    const auto address = node::parse_host_port(cluster.admin_client(peer).address()).value();
-    return node::HttpClient(address.host, address.port, Process::kPatience).call(request).value();
-  };
   await_convergence(cluster);
   ASSERT_THAT(cluster.reply(2, "C1", "add from the release"), HasSubstr("#1"));
   await_convergence(cluster);
@@ -201,14 +212,6 @@ TEST_F(Upgrade, AReleasedPeerForwardsSessionsAndRefusesTheNewRoles) {
                                   {"secret_file", secret},
                                   {"events", {"incident.declared"}}};
   for (const std::size_t peer : {0, 1}) cluster.merge_settings(peer, {{"webhooks", {webhook}}});
-  const auto is_delivered = [&](std::size_t peer, std::size_t count) {
-    const std::string metrics = cluster.admin_client(peer).call("GET", "/metrics").value().body;
-    const nlohmann::json state =
-        cluster.admin_client(peer).ask("GET", "/api/v1/webhooks").value()["webhooks"][0];
-    return state["waiting"] == 0 && state["last_success_at"].is_string() &&
-           metrics.find("\nmuster_webhooks_delivered_total " + std::to_string(count) + '\n') !=
-               std::string::npos;
-  };
   start_upgraded(0);
   await_convergence(cluster, {0, 2});
   std::map<std::string, std::string> tokens;

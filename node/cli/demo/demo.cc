@@ -18,6 +18,7 @@
 #include "node/cli/demo/slack.h"
 #include "node/cli/harness/demo_cluster.h"
 #include "node/cli/harness/loopback_port.h"
+#include "node/os/clock.h"
 
 namespace node::cli {
 namespace {
@@ -150,6 +151,12 @@ int demo(const DemoOptions& options) {
   if (!folder) return failed(folder.error(), kUnusable);
   const auto slack = DemoSlack::open({kDemoTeam});
   if (!slack) return failed(slack.error(), kUnusable);
+  // The stores of an earlier run in the same folder still know that run's channels.
+  (*slack)->with([](DemoSlack::Workspace& workspace) {
+    workspace.setup().first_new_channel =
+        static_cast<std::uint64_t>(read_clock().wall.time_since_epoch() / std::chrono::seconds(1)) *
+        100;
+  });
   DemoCluster::Options wanted;
   wanted.folder = folder->path();
   wanted.slack_api_url = (*slack)->url();

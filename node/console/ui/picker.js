@@ -15,6 +15,7 @@ import { loaded, person } from "./widgets.js";
 /** @typedef {{key: string, label: Child, chosen?: boolean, choose: () => unknown}} Choice */
 
 const MARGIN_PX = 8;
+const TYPED_ID = /^(@[\w.-]{1,64}|[UW][A-Z0-9]{8,})$/;
 
 /**
  * @param {Choice[]} choices
@@ -77,12 +78,13 @@ export function pick(event, label, choices) {
 }
 
 /**
- * Offers the signed-in user, the people in `chosen` and the Slack users that match a search.
+ * Offers the signed-in user, the people in `chosen` and `nearby`, the Slack users that match a
+ * search, and an id that is typed in full.
  * @param {Event} event The click on the button.
- * @param {{label: string, chosen: Person[], none?: string,
+ * @param {{label: string, chosen: Person[], nearby?: Person[], none?: string,
  *   choose: (who: Person | null) => unknown}} options `none` labels a choice of nobody.
  */
-export function pickPerson(event, { label, chosen, none, choose }) {
+export function pickPerson(event, { label, chosen, nearby = [], none, choose }) {
   const closed = new AbortController();
   let search = "";
   /** @type {Resource<{people: Person[]}>} */
@@ -93,9 +95,12 @@ export function pickPerson(event, { label, chosen, none, choose }) {
   const choices = () => {
     const words = search.trim().toLowerCase();
     // The server's answer may still be that for an earlier search.
-    const matches = [...me, ...chosen, ...(found.data?.people ?? [])].filter(({ id, name }) =>
+    const matches = [...me, ...chosen, ...nearby, ...(found.data?.people ?? [])].filter(({ id, name }) =>
       `${name} ${id}`.toLowerCase().includes(words),
     );
+    if (TYPED_ID.test(search.trim())) {
+      matches.unshift({ id: search.trim(), name: search.trim().replace("@", "") });
+    }
     const people = new Map(matches.map((who) => [who.id, who]));
     const list = [...people.values()].map((who) => ({
       key: who.id,
@@ -120,7 +125,7 @@ export function pickPerson(event, { label, chosen, none, choose }) {
   const dialog = openBeside(event, label, (close) => [
     h("input.input", {
       type: "search",
-      placeholder: "Search people",
+      placeholder: "Name, Slack id or @token",
       "aria-label": "Search people",
       value: search,
       oninput,

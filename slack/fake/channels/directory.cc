@@ -114,7 +114,7 @@ json Directory::create(const json& arguments) {
   const std::string name = string_at(arguments, "name");
   if (const auto error = channel_name_error(name); !error.empty()) return refusal(error);
   if (named(name) != nullptr) return refusal("name_taken");
-  const std::string id = "CNEW" + std::to_string(++created_);
+  const std::string id = "CNEW" + std::to_string(setup_.first_new_channel + created_++);
   add({id, name, flag_argument(arguments, "is_private"), {kBotUserId}});
   return {{"ok", true}, {"channel", describe(at(id))}};
 }

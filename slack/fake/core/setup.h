@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <string>
 
 namespace slack::fake {
@@ -24,7 +25,8 @@ struct SlackSetup {
   // there. The authorization of an event still names `team`.
   std::string other_team{};
   bool own_pin_events = false;  // The app's pins.add and pins.remove queue events, as in Slack.
-  bool record_payloads = true;  // For SlackWebApi::accepted().
+  std::uint64_t first_new_channel = 1;  // Created channels have the id "CNEW" and a number.
+  bool record_payloads = true;          // For SlackWebApi::accepted().
 
   [[nodiscard]] const std::string& sender_team() const {
     return other_team.empty() ? team : other_team;

@@ -35,6 +35,8 @@ Inputs::Inputs(const ApiRequest& call, Source source, std::initializer_list<std:
     }
     if (known == request.query.size()) return;
     error_ = crdt::Error("unknown parameter; the parameters are " + comma_list(keys));
+  } else if (request.body.empty()) {
+    error_ = crdt::Error("the request needs a JSON object as its body");
   } else if (auto parsed = parse_json_file(request.body); !parsed) {
     error_ = crdt::Error("the body is not valid JSON: " + parsed.error().message);
   } else if (!parsed->is_object()) {

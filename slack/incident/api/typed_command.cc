@@ -23,7 +23,7 @@ std::string why_not_runnable(const Command& command) {
       (show != nullptr && (show->report == Report::kHealth || show->report == Report::kWebLink)) ||
       std::holds_alternative<Export>(command) || std::holds_alternative<ShowPast>(command) ||
       std::holds_alternative<ShowStats>(command) || std::holds_alternative<OpenForm>(command);
-  return elsewhere ? "This command works only in Slack. The API has its own route for it." : "";
+  return elsewhere ? "This command works only in Slack." : "";
 }
 
 std::string plain_reply(const ApiRequest& call, const Message& message) {

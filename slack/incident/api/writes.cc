@@ -98,7 +98,9 @@ Tenant tenant_for(const ApiRequest& call, const ValueReader& workspace) {
     return tenant;
   }
   const AppSettings& app = call.context.settings();
-  if (!named.empty() && !app.workspaces.empty() && !app.lists(named, "")) {
+  const auto is_organization = [](const std::string& id) { return id.starts_with('E'); };
+  const bool open = app.workspaces.empty() || std::ranges::any_of(app.workspaces, is_organization);
+  if (!named.empty() && !open && !app.lists(named, "")) {
     workspace.fail("is not in slack.workspaces");
   }
   return {named};

@@ -1,5 +1,6 @@
 #include "slack/incident/links/merge.h"
 
+#include <algorithm>
 #include "crdt/document/path.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/tasks.h"
@@ -21,18 +22,32 @@ bool replaces_in_merge(const crdt::Leaf& leaf, const crdt::Leaf& held) {
   return by_alert ? held.value == kOn && leaf.rank < held.rank : leaf.rank > held.rank;
 }
 
-void copy_fields(const crdt::Document& source, crdt::Edit& edit) {
+bool are_rivals(const crdt::Leaf& one, const crdt::Leaf& other) {
+  const auto id = FieldId::from_path(one.path);
+  return id && id->kind != FieldKind::kText && shows_conflicts(id->kind) &&
+         one.value != other.value && std::min(one.rank, other.rank) > crdt::kLowestRank;
+}
+
+// Returns the dots of the target's values that must stay beside their copied rivals.
+std::vector<crdt::Dot> copy_fields(const crdt::Document& source, crdt::Edit& edit,
+                                   bool keep_rivals) {
+  std::vector<crdt::Dot> kept;
   const crdt::Document& target = edit.document();
   for (const auto& [name, leaves] : source.groups()) {
     for (const crdt::Leaf& leaf : leaves) {
       if (!is_merged_path(leaf.path) || &leaf != read_field(source, leaf.path).shown) continue;
       const crdt::Leaf* held = target.winner(leaf.path);
-      if (held != nullptr && !replaces_in_merge(leaf, *held)) continue;
+      if (keep_rivals && held != nullptr && are_rivals(*held, leaf)) {
+        for (const crdt::Leaf& own : target.at(leaf.path)) kept.push_back(own.dot);
+      } else if (held != nullptr && !replaces_in_merge(leaf, *held)) {
+        continue;
+      }
       edit.write_ranked(leaf.path, leaf.value, leaf.rank, leaf.stamp);
     }
   }
   const std::uint32_t number = read_minted(source, "").number_max;
   if (number > read_minted(target, "").number_max) edit.write(kNumberPath, std::to_string(number));
+  return kept;
 }
 
 void mark_merged(FeatureContext& context, const ChannelId& id, const std::string& into) {
@@ -44,26 +59,38 @@ void mark_merged(FeatureContext& context, const ChannelId& id, const std::string
 
 }  // namespace
 
-bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& target) {
+bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& target,
+            Differences differences) {
   const auto document = context.copy_of(source.incident_key());
   if (!document) return false;
   std::vector<ChannelId> sources = sources_of(*document);
   sources.push_back(source);
-  return context.update(target.incident_key(), context.slack_time(), [&](crdt::Edit& edit) {
-    copy_fields(*document, edit);
-    for (const ChannelId& id : sources) {
-      const std::string path = std::string(kSourcesPath) + '/' + id.name();
-      if (id != target && edit.document().at(path).empty()) edit.write(path, "");
-    }
-  });
+  const std::string key = target.incident_key();
+  auto edit = context.edit(key, {context.unique_id(), {}, context.slack_time()});
+  if (!edit) return false;
+  const std::vector<ChannelId> known = sources_of(edit->document());
+  // A later merge must not bring back a conflict that has been settled.
+  const bool first = std::ranges::count(known, source) == 0;
+  const auto kept =
+      copy_fields(*document, *edit, first && differences == Differences::kBecomeConflicts);
+  for (const ChannelId& id : sources) {
+    if (id != target && std::ranges::count(known, id) == 0)
+      edit->write(std::string(kSourcesPath) + '/' + id.name(), "");
+  }
+  if (edit->empty()) return true;
+  crdt::Delta delta = edit->finish();
+  std::erase_if(delta.killed,
+                [&](const crdt::Dot& dot) { return std::ranges::count(kept, dot) > 0; });
+  return context.commit({{{key, std::move(delta)}}, {}});
 }
 
-void merge_incidents(FeatureContext& context, const std::vector<ChannelId>& incidents) {
+void merge_incidents(FeatureContext& context, const std::vector<ChannelId>& incidents,
+                     Differences differences) {
   if (incidents.size() < 2) return;
   const ChannelId& target = incidents.front();
   mark_merged(context, target, "");
   for (const ChannelId& source : incidents) {
-    if (source != target && absorb(context, source, target)) {
+    if (source != target && absorb(context, source, target, differences)) {
       mark_merged(context, source, target.name());
     }
   }

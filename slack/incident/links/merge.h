@@ -11,10 +11,15 @@
 
 namespace slack::incident {
 
+// What the first merge of two incidents does if people have set a field differently in each.
+enum class Differences { kLaterWins, kBecomeConflicts };
+
 // Copies what `target` lacks. Writes nothing if it lacks nothing. Returns false if that failed.
-bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& target);
+bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& target,
+            Differences differences = Differences::kLaterWins);
 
 // Merges all incidents into the first, and marks the others as merged.
-void merge_incidents(FeatureContext& context, const std::vector<ChannelId>& incidents);
+void merge_incidents(FeatureContext& context, const std::vector<ChannelId>& incidents,
+                     Differences differences = Differences::kLaterWins);
 
 }  // namespace slack::incident

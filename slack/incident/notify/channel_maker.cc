@@ -48,20 +48,25 @@ void propose_in(Turn& turn, const Destination& to, std::string name, std::string
   turn.steps.back().target.installation = to.installation;
 }
 
-// Finds the workspace of the only listed installation, or else of the configured bot token.
-void propose_workspace_search(Turn& turn) {
+// Asks Slack whose token would create the channel: that of the only listed installation, or else of
+// the named one, or else the configured one. It must belong to the workspace that `request` names.
+void propose_workspace_search(Turn& turn, const ChannelRequest& request) {
   const AppSettings& settings = turn.handle.context.settings();
-  Destination asked{turn.handle.id.installation, {}, {}};
   const bool listed = serves_one_workspace(settings) && !settings.workspaces.empty();
-  if (asked.installation == kDefaultWorkspace && listed)
-    asked.installation = *settings.workspaces.begin();
-  const auto on_result = [handle = turn.handle](const ApiOutcome& outcome) {
-    if (outcome.error == "not_authed") {
-      return give_up_channel(handle, {ApiVerdict::kRefused, "no_default_workspace"});
-    }
+  const Destination asked{
+      listed ? *settings.workspaces.begin() : turn.handle.id.installation, {}, {}};
+  const auto on_result = [handle = turn.handle, team = request.team](const ApiOutcome& outcome) {
     const Tenant tenant = tenant_of_token(outcome.json());
-    if (!is_slack_id(tenant.installation())) return give_up_channel(handle, outcome);
-    const Destination found{tenant.installation(), tenant.team, tenant.enterprise};
+    const bool known = is_slack_id(tenant.installation());
+    const bool fits =
+        tenant.organization_wide ? !team.empty() : team.empty() || team == tenant.team;
+    if (outcome.error == "not_authed" || (known && !fits)) {
+      return give_up_channel(handle, {ApiVerdict::kRefused,
+                                      team.empty() ? "no_default_workspace" : "unknown_workspace"});
+    }
+    if (!known) return give_up_channel(handle, outcome);
+    const Destination found{tenant.installation(), team.empty() ? tenant.team : team,
+                            tenant.enterprise};
     handle.update_record([&](crdt::Edit& edit) { edit.write(kWorkspacePath, pack(found)); });
   };
   propose_in(turn, asked, "workspace", kTestAuth, nlohmann::json::object(), on_result);
@@ -150,10 +155,11 @@ void plan_channel(Turn& turn) {
   const auto request = unpack<ChannelRequest>(wanted.value());
   if (turn.incident.channel) return propose_invitation(turn, request);
   if (!turn.record.refused.empty()) return;
-  if (request.team.empty() && turn.record.workspace.empty()) return propose_workspace_search(turn);
+  if (request.user.empty() && turn.record.workspace.empty())
+    return propose_workspace_search(turn, request);
   if (!request.user.empty() && !turn.handle.memory.creator_checked)
     return propose_creator_check(turn, request);
-  const Destination to = request.team.empty() ? unpack<Destination>(turn.record.workspace)
+  const Destination to = request.user.empty() ? unpack<Destination>(turn.record.workspace)
                                               : Destination{turn.handle.id.installation,
                                                             request.team, request.enterprise};
   turn.handle.memory.name_taken ? propose_name_search(turn, request, to)

@@ -55,7 +55,8 @@ class MarkdownWriter {
 
   void write_summary() {
     out_ += '\n';
-    fact("Channel", '[' + channel() + "](" + permalink(source_.timeline) + ')');
+    if (incident_.channel)
+      fact("Channel", '[' + channel() + "](" + permalink(source_.timeline) + ')');
     if (!incident_.declared) return;
     const auto shown = [&](FieldKind kind, std::string_view value) {
       return text(value_phrase({kind}, value, source_.settings));

@@ -74,6 +74,7 @@ function mainProperties(store, incident) {
           pickPerson(event, {
             label: "Lead",
             chosen: lead ? [lead] : [],
+            nearby: store.participants,
             none: "No lead",
             choose: (who) => set("lead", who?.id ?? null),
           })),
@@ -95,6 +96,7 @@ function roleProperty(store, { name, person: holder }) {
         pickPerson(event, {
           label,
           chosen: [holder],
+          nearby: store.participants,
           none: "Remove the role",
           choose: (who) => store.attempt("PATCH", "", { roles: { [name]: who?.id ?? null } }),
         })),
@@ -116,7 +118,7 @@ function addRoleButton(store) {
   return button([icon("plus"), "Add role"], {
     class: "quiet compact",
     onclick: (/** @type {Event} */ event) =>
-      pickPerson(event, { label: "Role holder", chosen: [], choose }),
+      pickPerson(event, { label: "Role holder", chosen: [], nearby: store.participants, choose }),
   });
 }
 

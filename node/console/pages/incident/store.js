@@ -50,6 +50,10 @@ export class IncidentStore {
     return incidentPath(this.#id);
   }
 
+  get participants() {
+    return this.live.data?.participants ?? [];
+  }
+
   get editable() {
     return session.canWrite && !this.at;
   }

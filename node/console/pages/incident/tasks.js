@@ -23,6 +23,10 @@ const STATUS_TONES = new Map([
 /** @param {string} status */
 const statusBadge = (status) => badge(STATUS_TONES.get(status) ?? "neutral", titleOf(status));
 
+/** @param {Task} task The default status would be misleading without an assignee. */
+const taskBadge = ({ status, assignees }) =>
+  statusBadge(status === "assigned" && assignees.length === 0 ? "unassigned" : status);
+
 /** @param {Task} task */
 const routeOf = (task) => `/tasks/${encodeURIComponent(task.id)}`;
 
@@ -118,7 +122,7 @@ export class TaskList {
               iconButton("edit", `Edit #${task.number}`, { onclick: () => this.#edit(task) }),
               iconButton("trash", `Remove #${task.number}`, { onclick: () => this.#remove(task) }),
             ]
-          : [task.assignees.map(person), statusBadge(task.status)],
+          : [task.assignees.map(person), taskBadge(task)],
       ),
     );
   }
@@ -172,7 +176,7 @@ export class TaskList {
           choose: () => this.#setStatus(task, name),
         })),
       );
-    return button([h("span.visually-hidden", `${label}: `), statusBadge(task.status)], {
+    return button([h("span.visually-hidden", `${label}: `), taskBadge(task)], {
       class: "quiet compact status",
       "aria-haspopup": "dialog",
       onclick,
@@ -188,6 +192,7 @@ export class TaskList {
       pickPerson(event, {
         label,
         chosen: assignees,
+        nearby: this.#store.participants,
         choose: (who) => {
           const verb = assignees.some(({ id }) => id === who?.id) ? "unassign" : "assign";
           return this.#store.attempt("PATCH", routeOf(task), { [verb]: [who?.id] });

@@ -91,6 +91,14 @@ std::pair<std::string, std::string> sample_of(std::string route, const std::stri
           path.starts_with("/api/v1") ? path.substr(7) : '/' + path};
 }
 
+void report_user(ApiTeam& team, const json& user) {
+  const json event = {
+      {"type", "event_callback"},    {"team_id", "T1"},
+      {"api_app_id", "A1"},          {"event_id", "Ev9"},
+      {"event_time", 1'790'000'000}, {"event", {{"type", "user_change"}, {"user", user}}}};
+  EXPECT_EQ(team.send(event.dump()).status, 200);
+}
+
 TEST(ApiAccess, EachRouteAdmitsExactlyItsRoles) {
   ApiTeam team;
   std::set<std::string> served;
@@ -236,6 +244,13 @@ TEST(ApiSignIn, ALinkWorksOnceAndBrieflyAndIsNeverStored) {
   EXPECT_THAT(team.ir("web server is down"), HasSubstr("Added"));
 }
 
+TEST(ApiSignIn, ALinkEndsWhenItsUserBecomesAGuest) {
+  ApiTeam team;
+  const std::string link = team.link_for("U1");
+  report_user(team, {{"id", "U1"}, {"is_restricted", true}});
+  EXPECT_EQ(team.call("POST", "/session", {{"link", link}}, {""}).status, 401);
+}
+
 TEST(ApiSignIn, TheCookieIsProtected) {
   ApiTeam team;
   node::HttpRequest sign_in =
@@ -276,13 +291,7 @@ TEST(ApiSignIn, ASessionEndsWhenItIsRevokedInAnyWay) {
   EXPECT_EQ(status(other), 200);
   team.write("POST", "//admins/revoke?wait=all", {{"name", "alice"}});
   EXPECT_EQ(status(other), 401);
-  team.send(json{{"type", "event_callback"},
-                 {"team_id", "T1"},
-                 {"api_app_id", "A1"},
-                 {"event_id", "Ev9"},
-                 {"event_time", 1'790'000'000},
-                 {"event", {{"type", "user_change"}, {"user", {{"id", "U2"}, {"deleted", true}}}}}}
-                .dump());
+  report_user(team, {{"id", "U2"}, {"deleted", true}});
   EXPECT_EQ(status(bob), 401);
 
   // The revoking side does not know of this second session.

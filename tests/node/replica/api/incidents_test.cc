@@ -72,6 +72,46 @@ TEST(ApiIncidents, SlackCatchesUpWithAnIncidentFromAnOutage) {
   EXPECT_THAT(team.ir("stats"), HasSubstr("1 incident"));
 }
 
+TEST(ApiIncidents, AChannelIsCreatedOnlyInTheNamedWorkspace) {
+  ApiTeam team;
+  const std::string right = team.declare({{"title", "Right"}, {"workspace", "T1"}});
+  const std::string wrong = team.declare({{"title", "Wrong"}, {"workspace", "TNOPE1234"}});
+  team.run(20s);
+  EXPECT_TRUE(team.read(right)["channel"].is_object());
+  EXPECT_EQ(team.read(wrong)["channel_error"], "unknown_workspace");
+  EXPECT_EQ(team.slack.calls("conversations.create"), 1);
+  EXPECT_THAT(team.call("GET", wrong + "/postmortem").reply.body, Not(HasSubstr("slack.com")));
+}
+
+TEST(ApiIncidents, EditsOfTwoAlertIncidentsConflictWhenTheyMerge) {
+  ApiTeam team;
+  team.split_off(2);
+  std::string path;
+  for (const std::size_t peer : {0, 2}) {
+    const json alert = {{"fingerprint", std::to_string(peer)},
+                        {"status", "firing"},
+                        {"labels", {{"alertname", "A"}}},
+                        {"startsAt", slack::timestamp_text(team.now())}};
+    const Via via{kOperator, peer};
+    path = "/incidents/" + team.write("POST", "/alerts/alertmanager",
+                                      {{"groupKey", "g"}, {"alerts", {alert}}}, via)["incident"]
+                               .get<std::string>();
+    team.write("PATCH", path, {{"lead", peer == 0 ? "U1" : "U2"}, {"severity", "2"}}, via);
+    if (peer == 0) team.write("PATCH", path, {{"title", "Named by one side"}}, via);
+    team.run();
+  }
+  team.cluster.heal();
+  team.run(60s);
+  json incident = team.read(path);
+  EXPECT_THAT(team.titles(), ElementsAre("Named by one side"));
+  ASSERT_EQ(incident["conflicts"].size(), 1) << incident["conflicts"];
+  EXPECT_EQ(incident["conflicts"][0]["label"], "Lead");
+  EXPECT_EQ(incident["conflicts"][0]["values"].size(), 2);
+  team.write("PATCH", path, {{"lead", "U1"}});
+  team.run(60s);
+  EXPECT_THAT(team.read(path, {kOperator, 2})["conflicts"], IsEmpty());
+}
+
 TEST(ApiIncidents, ARetryChangesNothingOnAnyPeerOrSideOfAPartition) {
   ApiTeam team;
   const json declaration = {{"title", "Once"}};
