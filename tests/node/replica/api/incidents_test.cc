@@ -105,7 +105,7 @@ TEST(ApiIncidents, EditsOfTwoAlertIncidentsConflictWhenTheyMerge) {
   json incident = team.read(path);
   EXPECT_THAT(team.titles(), ElementsAre("Named by one side"));
   ASSERT_EQ(incident["conflicts"].size(), 1) << incident["conflicts"];
-  EXPECT_EQ(incident["conflicts"][0]["label"], "Lead");
+  EXPECT_EQ(incident["conflicts"][0]["label"], "The lead");
   EXPECT_EQ(incident["conflicts"][0]["values"].size(), 2);
   team.write("PATCH", path, {{"lead", "U1"}});
   team.run(60s);
