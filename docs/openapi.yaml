@@ -399,7 +399,7 @@ paths:
         - {name: subject, in: path, required: true, schema: {type: string}, example: user-U012AB3CD}
         - name: wait
           in: query
-          description: `local`, `all` or a number of peers.
+          description: Either `local`, `all` or a number of peers.
           schema: {type: string}
         - {name: timeout, in: query, schema: {type: string}}
       responses:
