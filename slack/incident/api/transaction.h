@@ -10,6 +10,7 @@
 
 #include "slack/incident/api/call.h"
 #include "slack/incident/change/draft.h"
+#include "slack/outbound/blocks.h"
 
 namespace slack::incident {
 
