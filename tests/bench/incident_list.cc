@@ -9,7 +9,7 @@
 #include "tests/bench/arguments.h"
 #include "tests/bench/stopwatch.h"
 #include "tests/bench/store_writer.h"
-#include "tests/cluster/persona/driver.cc"
+#include "tests/cluster/persona/driver.h"
 #include "tests/support/deployment.h"
 
 namespace {
