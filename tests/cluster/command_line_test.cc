@@ -49,7 +49,8 @@ TEST(CommandLine, AWrongLineNamesTheCommandWhoseHelpItNeeds) {
            {{"peers", "remove", "b"}, "see muster peers remove --help\n"},
            {{"backup", "--to", "x"}, "see muster backup --help\n"},
            {{"invite", "--letter", "ab", "--data", "x"}, "one letter, a to z; see muster invite"},
-           {{"admins", "grant", "al", "--role", "king", "--data", "x"}, "{reader,responder,alerts,operator}"}}) {
+           {{"admins", "grant", "al", "--role", "king", "--data", "x"},
+            "{reader,responder,alerts,operator}"}}) {
     const Outcome said = say(line);
     EXPECT_EQ(said.code, 2);
     EXPECT_THAT(said.text, testing::AllOf(testing::StartsWith("muster: "), HasSubstr(help)));
