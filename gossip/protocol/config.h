@@ -31,6 +31,10 @@ struct Config {
   // instead, and whom it removed stays out.
   std::vector<PeerConfig> peers;
 
+  // Addresses ("host:port") to try while a member is unreachable. Any member may answer at one of
+  // them, and is authenticated by its key as usual.
+  std::vector<std::string> seeds;
+
   // Who may let nodes in and remove them while the cluster runs (gossip/roster/roster.h). None: the
   // peers above are all there are.
   std::set<VerifyKey> operators;

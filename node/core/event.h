@@ -153,6 +153,15 @@ struct ReloadStatus {
   bool operator==(const ReloadStatus&) const = default;
 };
 
+// The state of this peer's scheduled backups to S3.
+struct BackupStatus {
+  std::uint64_t every_seconds = 0;  // 0 if backups are not scheduled.
+  std::uint64_t last_success = 0;   // Unix time of the newest backup. 0 if none is known.
+  std::string error{};              // Why the last attempt failed. Empty if it succeeded.
+
+  bool operator==(const BackupStatus&) const = default;
+};
+
 // What the shell measured of its machine. It says so before every request of an operator.
 struct SystemFacts {
   std::uint64_t store_bytes = 0;         // In the store's own pages.
@@ -169,6 +178,7 @@ struct SystemFacts {
   std::string metrics{};       // Prometheus text for what the shell measures.
   std::string export_error{};  // Why the last export to S3 failed. Empty if it succeeded.
   ReloadStatus config{};
+  BackupStatus backup{};
 
   bool operator==(const SystemFacts&) const = default;
 };

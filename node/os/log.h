@@ -1,10 +1,8 @@
-// Log: lines for people. Every line of a request carries its UUID; no line ever carries a secret.
+// The peer's log, written to standard error or to a file that rotates.
 //
-// Shape    "2026-11-20T23:24:13.120Z warning [uuid] text", to standard error or to a file that
-//          rotates. Control characters in the text are escaped: it may quote what a stranger sent.
-// Errors   a file that cannot be opened is an Error; one that fails later loses lines, not the
-//          node.
-// Thread   any, except for reconfigure().
+// A text line is "2026-11-20T23:24:13.120Z warning [uuid] text". A JSON line has the same fields.
+// Control characters are escaped, because the text may quote a request. A write that fails loses
+// the line and nothing else. Only reconfigure() and reopen() are not thread-safe.
 #pragma once
 
 #include <functional>
@@ -18,8 +16,11 @@
 
 namespace node {
 
+enum class LogFormat { kText, kJson };
+
 struct LogConfig {
   Level level = Level::kInfo;
+  LogFormat format = LogFormat::kText;
   std::string file;                     // Empty for standard error.
   std::size_t rotate_bytes = 64 << 20;  // One file greps in well under a second.
   std::size_t rotate_files = 5;         // Then the oldest goes.
@@ -38,6 +39,9 @@ class Log {
 
   // Changes nothing if it fails. REQUIRES that no other thread uses the log.
   [[nodiscard]] crdt::Result<void> reconfigure(const LogConfig& config);
+
+  // Opens the log file again, after another program has moved it. Keeps the old file on failure.
+  [[nodiscard]] crdt::Result<void> reopen();
 
   [[nodiscard]] bool writes(Level level) const;
   void write(Level level, std::string_view text, const Uuid& request = {});

@@ -27,11 +27,14 @@ const std::vector<std::string_view> kFolderOrder = {
     "slack/persona/input", "slack/persona/model", "slack/persona/work", "slack/persona/front",
     kAnyFeature, "slack", "slack/fake/core", "slack/fake/channels", "slack/fake",
 
-    "node/core", "node/state", "node/feed", "node/admin", "node/web", "node/replica",
+    "node/core", "node/state", "node/findings", "node/audit", "node/feed", "node/admin",
+    "node/web", "node/replica",
     "node/engine", "node/os", "node/disk",
-    "node/net", "node/s3", "node/picture", "node/telemetry", "node/socket", "node/config",
-    "node/backup", "node/server", "node/cli/common", "node/cli/diagnose", "node/cli/cluster",
-    "node/cli/data", "node/cli/app", "node/cli/models", "node/cli/incident", "node/cli/harness",
+    "node/net", "node/links", "node/s3", "node/picture", "node/telemetry", "node/socket", "node/config",
+    "node/backup", "node/backup/s3", "node/server",
+    "node/cli/common", "node/cli/diagnose", "node/cli/cluster",
+    "node/cli/data", "node/cli/app", "node/cli/setup", "node/cli/bootstrap", "node/cli/audit",
+    "node/cli/completion", "node/cli/models", "node/cli/incident", "node/cli/harness",
     "node/cli/demo", "node/cli/demo/browser", "node/cli/bench/load", "node/cli/bench", "node",
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
