@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "node/state/token_check.h"
 #include "slack/incident/model/channel_key.h"
 #include "slack/incident/model/tasks.h"
 
@@ -27,9 +28,17 @@ std::optional<std::uint64_t> StatusReporter::count_conflicts() {
   return count;
 }
 
+void StatusReporter::tick(crdt::Instant now) {
+  if (!began_) began_ = now;
+  log_history_.take(now, core_.repository.head());
+}
+
 Status StatusReporter::status(const crdt::Now& now) {
   Status status;
   status.name = core_.config.name;
+  status.time = now.wall;
+  status.uptime =
+      std::chrono::floor<std::chrono::seconds>(now.steady - began_.value_or(now.steady));
   status.run = core_.self;
   status.read_only = core_.read_only();
   status.complete = core_.peer && core_.peer->complete();
@@ -38,6 +47,7 @@ Status StatusReporter::status(const crdt::Now& now) {
   status.log_head = core_.repository.head();
   status.digest = core_.repository.digest();
   status.conflicts = count_conflicts();
+  status.tokens = check_tokens(core_.repository, core_.config.gossip);
   status.catching_up = core_.repository.catching_up();
   if (core_.peer) {
     status.peers = core_.peer->status();
@@ -55,6 +65,9 @@ Status StatusReporter::status(const crdt::Now& now) {
   if (stranger) status.stranger = gossip::to_hex(*stranger);
   for (gossip::PeerStatus& peer : status.peers) {
     if (peer.lag > 0) peer.lag_age = log_history_.age_beyond(peer.their_cursor, now.steady);
+    if (const gossip::Standing* standing = core_.peer->roster().find(peer.public_key)) {
+      status.member_states.emplace(peer.public_key, gossip::name_of(standing->member.state));
+    }
   }
   status.clock_ahead = core_.slack_clock.ahead(now);
   status.features = core_.config.gossip.features;

@@ -13,7 +13,7 @@ class StatusReporter {
 
   void set_system(const SystemFacts& facts) { system_ = facts; }
   // Samples the end of the log, so that a peer's lag can be given in seconds.
-  void tick(crdt::Instant now) { log_history_.take(now, core_.repository.head()); }
+  void tick(crdt::Instant now);
 
   // Leaves readiness, retention and features' work for their owners to fill in.
   [[nodiscard]] Status status(const crdt::Now& now);
@@ -22,6 +22,7 @@ class StatusReporter {
   [[nodiscard]] std::optional<std::uint64_t> count_conflicts();
 
   ReplicaCore& core_;
+  std::optional<crdt::Instant> began_;  // The first tick.
   LogHistory log_history_;
   std::optional<SystemFacts> system_;
 };

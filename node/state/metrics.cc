@@ -70,43 +70,46 @@ std::uint64_t seconds_since_1970(crdt::WallTime time) {
 void add_store(Exposition& out, const Status& status) {
   out.add("documents", status.digest.documents, "Documents in the store.");
   out.add("records", status.digest.records, "Records in the store.");
-  out.add("log_head", status.log_head, "Changes in this peer's log since its store began.");
+  out.add("log_head", status.log_head, "Changes logged since the store was created.");
   if (status.conflicts) {
     out.add("conflicts", *status.conflicts,
-            "Tasks with two values at once, until a person picks one.");
+            "Tasks with conflicting values that a user must resolve.");
   }
-  out.add("unreadable", status.unreadable, "Damaged documents that are not healed yet.");
+  out.add("unreadable", status.unreadable, "Corrupt documents that await repair.");
   out.add("damage_found_total", status.damage.found, "Stored values that failed their checksum.");
-  out.add("damage_healed_total", status.damage.healed,
-          "Damaged values that were healed from another peer.");
-  out.add("damage_lost_total", status.damage.lost, "Damaged values that no peer had.");
+  out.add("damage_healed_total", status.damage.healed, "Corrupt values that were repaired.");
+  out.add("damage_lost_total", status.damage.lost, "Corrupt values that no peer could repair.");
   out.add("rollbacks_found_total", status.rollbacks_found,
-          "Times that others knew more of this store than it did.");
+          "Times that another peer revealed a rollback of this store.");
 }
 
 void add_retention(Exposition& out, const RetentionStatus& retention) {
   out.add("records_since_seconds", seconds_since_1970(retention.before),
-          "Records from before this moment are forgotten, in seconds since 1970.");
+          "Unix time of the retention cutoff. Older records are purged.");
   if (retention.oldest) {
     out.add("oldest_record_seconds", seconds_since_1970(*retention.oldest),
-            "When the oldest record was made, in seconds since 1970.");
+            "Unix time of the oldest record.");
   }
   out.add("retention_waits_for_peers", retention.waits_for.size(),
-          "Peers without which no record is forgotten that is due.");
+          "Unreachable or lagging peers that block the purge of expired records.");
   out.add("retention_waits_for_slack", retention.waits_for_slack ? 1 : 0,
-          "1 while, for want of requests, nobody knows what is due.");
+          "1 while the purge waits for a Slack request to confirm the time.");
 }
 
 void add_system(Exposition& out, const SystemFacts& system) {
-  out.add("store_bytes", system.store_bytes, "Size of the store's file.");
-  out.add("disk_free_bytes", system.disk_free_bytes, "Free on the store's disk.");
+  out.add("store_bytes", system.store_bytes, "Size of the store file.");
+  out.add("disk_free_bytes", system.disk_free_bytes, "Free space on the store's disk.");
+  out.add("disk_bytes", system.disk_bytes, "Size of the store's disk.");
+  out.add("disk_reserve_bytes", system.disk_reserve_bytes,
+          "Free space below which the peer refuses changes.");
   out.add("journal_pages", system.journal_pages, "Pages in the journal of the store.");
-  out.add("commits_total", system.commits,
-          "Transactions of changes that were written to the disk.");
+  out.add("commits_total", system.commits, "Write transactions committed to disk.");
   out.add("descriptors", system.descriptors, "Open files and connections.");
+  out.add("descriptors_max", system.descriptors_max, "Limit on open files and connections.");
   out.add("memory_bytes", system.memory_bytes, "Resident memory of the process.");
-  out.add("link_bytes_sent_total", system.link_bytes_sent, "Sent to other peers.");
-  out.add("link_bytes_received_total", system.link_bytes_received, "Received from other peers.");
+  out.add("link_bytes_sent_total", system.link_bytes_sent, "Bytes sent to other peers.");
+  out.add("link_bytes_received_total", system.link_bytes_received,
+          "Bytes received from other peers.");
   out.add("config_reloads_total", system.config.reloads, "Reloads that changed a setting.");
   out.add("config_reload_failed", system.config.error.empty() ? 0 : 1,
           "1 while the configuration is invalid and the old settings are in effect.");
@@ -114,52 +117,72 @@ void add_system(Exposition& out, const SystemFacts& system) {
                "1 for each changed key that takes effect at the next restart.");
 }
 
-void add_peers(Exposition& out, const std::vector<PeerStatus>& peers) {
+void add_backup(Exposition& out, const BackupStatus& backup) {
+  out.add("backup_interval_seconds", backup.every_seconds,
+          "Interval between scheduled backups, or 0 if they are off.");
+  out.add("backup_last_success_timestamp_seconds", backup.last_success,
+          "Unix time of the newest scheduled backup, or 0 if none is known.");
+  out.add("backup_failing", backup.error.empty() ? 0 : 1,
+          "1 if the last attempt at a scheduled backup failed.");
+}
+
+void add_peers(Exposition& out, const Status& status) {
+  const std::vector<PeerStatus>& peers = status.peers;
   const auto unless_unknown = [](const PeerStatus& peer, std::uint64_t value) {
     return peer.lag_unknown ? std::nullopt : std::optional(value);
   };
-  out.add_each(peers, "peer_linked", "1 while there is a link with this peer.",
+  out.add_each(peers, "peer_linked", "1 while the named peer is linked.",
                [](const PeerStatus& peer) { return peer.state == "linked" ? 1 : 0; });
-  out.add_each(peers, "peer_alive", "1 while anybody hears from this peer.",
+  out.add_each(peers, "peer_alive", "1 while any peer can reach the named peer.",
                [](const PeerStatus& peer) { return peer.member == "alive" ? 1 : 0; });
-  out.add_each(peers, "peer_lag_rows", "Changes that this peer has not acknowledged.",
+  out.add_each(
+      peers, "peer_draining", "1 while the named peer is drained.",
+      [&](const PeerStatus& peer) { return status.member_state_of(peer) == "draining" ? 1 : 0; });
+  out.add_each(peers, "peer_secret_mismatch",
+               "1 while the named peer has a different signing secret or cluster secret.",
+               [](const PeerStatus& peer) {
+                 return peer.other_signing_secret || peer.other_cluster_secret ? 1 : 0;
+               });
+  out.add_each(peers, "peer_lag_rows", "Changes that the named peer has not acknowledged.",
                [=](const PeerStatus& peer) { return unless_unknown(peer, peer.lag); });
-  out.add_each(peers, "peer_lag_seconds", "For how long this peer has lacked a change.",
+  out.add_each(peers, "peer_lag_seconds",
+               "Age of the oldest change that the named peer has not acknowledged.",
                [=](const PeerStatus& peer) {
                  return unless_unknown(peer, static_cast<std::uint64_t>(peer.lag_age.count()));
                });
   out.add_each(peers, "peer_skipped_messages",
-               "Messages of this peer that only a later version knows.",
+               "Messages from the named peer that were skipped because they need a newer version.",
                [](const PeerStatus& peer) { return peer.skipped; });
-  out.add_each(peers, "peer_lies", "Times that this peer broke the protocol's rules.",
+  out.add_each(peers, "peer_lies", "Protocol violations by the named peer.",
                [](const PeerStatus& peer) { return peer.lies; });
 }
 
 // Of Counters.
 std::string help_of(std::string_view counter) {
   static const std::map<std::string_view, std::string> kHelp{
-      {"admin_refused", "Requests at the admin address without a known token."},
-      {"changes", "Changes made here."},
-      {"compared_differed", "Comparisons with another peer that found a difference."},
-      {"compared_octets", "Octets that comparisons with other peers took."},
-      {"compared_same", "Comparisons with another peer that found none."},
+      {"admin_refused", "Admin requests refused for lack of a valid token."},
+      {"changes", "Changes made on this peer."},
+      {"compared_differed", "Anti-entropy checks that found a difference."},
+      {"compared_octets", "Bytes sent for anti-entropy checks."},
+      {"compared_same", "Anti-entropy checks that found no difference."},
       {"http_requests", "HTTP requests."},
-      {"peer_warnings", "Times that a peer did what it should not."},
-      {"records_purged", "Records that were forgotten for their age."},
-      {"replies_before_every_peer_had_the_change", "Answers after which a change was still local."},
-      {"roster_refused", "Entries about members, joiners, and words of peers that were refused."},
-      {"slack_calls", "Calls of Slack's Web API."},
-      {"slack_calls_rate_limited", "Calls that Slack refused for their rate."},
+      {"peer_warnings", "Warnings logged about other peers."},
+      {"records_purged", "Expired records purged."},
+      {"replies_before_every_peer_had_the_change",
+       "Replies sent before all linked peers had acknowledged the change."},
+      {"roster_refused", "Roster entries, join requests and peer messages that were rejected."},
+      {"slack_calls", "Calls to the Slack Web API."},
+      {"slack_calls_rate_limited", "Calls that Slack rate-limited."},
       {"slack_calls_refused", "Calls that Slack refused for another reason."},
       {"slack_calls_unanswered", "Calls that Slack did not answer."},
       {"slack_commands", "Slash commands."},
       {"slack_events", "Events from Slack."},
       {"slack_forged", "Requests that were not signed with this app's secret."},
-      {"slack_presses", "Presses of buttons on boards."},
-      {"slack_rejected", "Requests at Slack's address that were refused."},
-      {"slack_retries", "Requests that Slack sent again."},
-      {"slack_untimely", "Requests whose stamp was minutes away from this machine's clock."},
-      {"states_united", "Documents that differed under equal vectors, and were united."},
+      {"slack_presses", "Button presses."},
+      {"slack_rejected", "Requests rejected by the Slack listener."},
+      {"slack_retries", "Requests that Slack retried."},
+      {"slack_untimely", "Requests rejected because their timestamp was too old or too new."},
+      {"states_united", "Documents merged because they differed despite equal version vectors."},
       {"timeline_events", "Entries written to timelines."}};
   const auto found = kHelp.find(counter);
   return found == kHelp.end() ? "" : found->second;
@@ -170,12 +193,11 @@ std::string help_of(std::string_view counter) {
 std::string to_prometheus(const Status& status) {
   Exposition out;
   out.add("ready", status.not_ready.empty() ? 1 : 0, "1 while /readyz answers 200.");
-  out.add("draining", status.member_state == "draining" ? 1 : 0,
-          "1 while an operator drains this peer.");
-  out.add("complete", status.complete ? 1 : 0, "1 while there is a link with every other peer.");
-  out.add("read_only", status.read_only ? 1 : 0, "1 while the store takes no changes.");
+  out.add("draining", status.member_state == "draining" ? 1 : 0, "1 while this peer is drained.");
+  out.add("complete", status.complete ? 1 : 0, "1 while every other peer is reachable.");
+  out.add("read_only", status.read_only ? 1 : 0, "1 while the store refuses changes.");
   out.add("catching_up", status.catching_up.empty() ? 0 : 1,
-          "1 while the store is being filled from other peers.");
+          "1 while the store is resyncing from other peers.");
   if (status.clock_ahead) {
     out.add_text("clock_ahead_seconds", in_seconds(*status.clock_ahead),
                  "How far this machine's clock is ahead of Slack's.");
@@ -183,9 +205,13 @@ std::string to_prometheus(const Status& status) {
   add_store(out, status);
   add_retention(out, status.retention);
   out.add("boards_waiting", status.boards.waiting, "Channels whose board is not up to date.");
-  out.add("boards_refused", status.boards.refused.size(), "Channels that Slack refuses.");
+  out.add("boards_refused", status.boards.refused.size(),
+          "Channels whose board updates Slack refuses.");
   if (status.system) add_system(out, *status.system);
-  add_peers(out, status.peers);
+  if (status.system) add_backup(out, status.system->backup);
+  out.add("oauth_tokens_undecryptable", status.tokens.undecryptable,
+          "Stored OAuth tokens that this peer's cluster secret cannot decrypt.");
+  add_peers(out, status);
   for (const auto& [name, value] : status.counters) {
     const auto help = status.counter_help.find(name);
     out.add(name + "_total", value,

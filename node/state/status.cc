@@ -54,6 +54,21 @@ void write(slack::JsonWriter& json, const ReloadStatus& config) {
   json.end_object();
 }
 
+void write(slack::JsonWriter& json, const BackupStatus& backup) {
+  json.begin_object();
+  count(json, "interval_seconds", backup.every_seconds);
+  if (backup.last_success > 0) count(json, "last_success", backup.last_success);
+  if (!backup.error.empty()) json.field("error", backup.error);
+  json.end_object();
+}
+
+void write(slack::JsonWriter& json, const TokenCounts& tokens) {
+  json.begin_object();
+  count(json, "readable", tokens.readable);
+  count(json, "undecryptable", tokens.undecryptable);
+  json.end_object();
+}
+
 void write(slack::JsonWriter& json, const SignatureCounts& signatures) {
   json.begin_object();
   count(json, "genuine", signatures.genuine);
@@ -61,9 +76,10 @@ void write(slack::JsonWriter& json, const SignatureCounts& signatures) {
   json.end_object();
 }
 
-void write(slack::JsonWriter& json, const gossip::PeerStatus& peer) {
+void write(slack::JsonWriter& json, const gossip::PeerStatus& peer, std::string_view member_state) {
   json.begin_object();
   json.field("name", peer.name).field("address", peer.address).field("state", peer.state);
+  if (!member_state.empty()) json.field("member_state", member_state);
   json.key("their_cursor").number(static_cast<std::int64_t>(peer.their_cursor));
   json.key("our_cursor").number(static_cast<std::int64_t>(peer.our_cursor));
   if (!peer.lag_unknown) json.key("lag").number(static_cast<std::int64_t>(peer.lag));
@@ -115,7 +131,21 @@ void write(slack::JsonWriter& json, const BoardStatus& boards) {
   json.end_object();
 }
 
+void write_system_fields(slack::JsonWriter& json, const SystemFacts& system) {
+  json.key("system");
+  write(json, system);
+  json.key("config");
+  write(json, system.config);
+  json.key("backup");
+  write(json, system.backup);
+}
+
 }  // namespace
+
+std::string_view Status::member_state_of(const gossip::PeerStatus& peer) const {
+  const auto found = member_states.find(peer.public_key);
+  return found == member_states.end() ? std::string_view() : found->second;
+}
 
 std::map<std::string, std::uint64_t> Counters::by_name() const {
   return {{"admin_refused", admin_refused},
@@ -139,6 +169,9 @@ std::string to_json(const Status& status) {
   json.begin_object();
   json.field("name", status.name);
   json.field("software", "muster " + std::string(kVersion));
+  json.key("time").number(
+      std::chrono::floor<std::chrono::seconds>(status.time.time_since_epoch()).count());
+  json.key("uptime_seconds").number(status.uptime.count());
   json.key("ready").boolean(status.not_ready.empty());
   if (!status.not_ready.empty()) json.field("not_ready", status.not_ready);
   json.field("replica", hex(status.run.value)).field("run", hex(status.run.value));
@@ -164,7 +197,8 @@ std::string to_json(const Status& status) {
   if (!status.member_state.empty()) json.field("member_state", status.member_state);
   if (!status.member_name.empty()) json.field("member_name", status.member_name);
   json.key("peers").begin_array();
-  for (const gossip::PeerStatus& peer : status.peers) write(json, peer);
+  for (const gossip::PeerStatus& peer : status.peers)
+    write(json, peer, status.member_state_of(peer));
   json.end_array();
   write_list(json, "roster_refused", status.roster_refused);
   write_features(json, status.features);
@@ -181,12 +215,9 @@ std::string to_json(const Status& status) {
     }
     json.end_object();
   }
-  if (status.system) {
-    json.key("system");
-    write(json, *status.system);
-    json.key("config");
-    write(json, status.system->config);
-  }
+  if (status.system) write_system_fields(json, *status.system);
+  json.key("oauth_tokens");
+  write(json, status.tokens);
   if (status.since_secret_change) {
     json.key("signatures_since_secret_change");
     write(json, *status.since_secret_change);

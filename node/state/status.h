@@ -1,5 +1,4 @@
-// Status: what is going on in one peer. Built in Replica, read by `muster status`, /metrics and the
-// demo: one value, so that they never disagree.
+// A snapshot of one peer's state. Replica builds it, and /status and /metrics both render it.
 #pragma once
 
 #include <chrono>
@@ -7,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "crdt/repository/log_row.h"
@@ -56,8 +56,16 @@ struct BoardStatus : slack::Backlog {
   bool kept = false;  // This peer has a bot token and can write to its store.
 };
 
+// The OAuth tokens in the store, counted by document.
+struct TokenCounts {
+  std::uint64_t readable = 0;
+  std::uint64_t undecryptable = 0;  // Encrypted under another cluster secret.
+};
+
 struct Status {
   std::string name;
+  crdt::WallTime time{};           // This peer's clock.
+  std::chrono::seconds uptime{0};  // Since the replica was built.
   crdt::ReplicaId run;
   bool read_only = false;
   bool complete = false;              // Every configured peer is linked.
@@ -76,6 +84,9 @@ struct Status {
   std::optional<std::uint64_t>
       conflicts;  // Tasks in conflict; absent where counting takes too long.
   std::vector<gossip::PeerStatus> peers;
+  // The roster state of each other peer, such as "draining". Empty in a static cluster.
+  std::map<gossip::PublicKey, std::string> member_states;
+  TokenCounts tokens;
   // Of Slack's clock; absent while no request came lately.
   std::optional<std::chrono::milliseconds> clock_ahead;
   std::string_view not_ready;  // What /readyz says, static; empty where this peer is ready.
@@ -87,6 +98,9 @@ struct Status {
   std::map<std::string, std::uint64_t> counters;    // By name.
   std::map<std::string, std::string> counter_help;  // For the counters that features declare.
   gossip::FeatureVersions features;
+
+  // Returns "" if the peer is not in the roster.
+  [[nodiscard]] std::string_view member_state_of(const gossip::PeerStatus& peer) const;
 };
 
 [[nodiscard]] std::string to_json(const Status& status);

@@ -1,0 +1,18 @@
+// Checks whether a cluster secret decrypts the OAuth tokens in a store.
+#pragma once
+
+#include <cstddef>
+
+#include "crdt/repository/repository.h"
+#include "gossip/protocol/config.h"
+#include "node/state/status.h"
+
+namespace node {
+
+// Every status request runs the check, so it reads only a sample.
+inline constexpr std::size_t kTokensCheckedMax = 64;
+
+// Uses `config.cluster_secret`. Skips corrupt documents and those without a token.
+[[nodiscard]] TokenCounts check_tokens(crdt::Repository& repository, const gossip::Config& config);
+
+}  // namespace node
