@@ -1,10 +1,17 @@
+#include <algorithm>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "node/config/membership_file.h"
 #include "node/config/sections.h"
+#include "node/net/host_port.h"
 
 namespace node {
 namespace {
+
+// A larger cluster uses a DNS name with many addresses.
+constexpr std::size_t kSeedsMax = 32;
 
 void refuse_duplicate_peer(ConfigReader& entry, const gossip::PeerConfig& peer,
                            const ReplicaConfig& replica) {
@@ -39,6 +46,25 @@ void load_peer_list(ConfigReader& section, ReplicaConfig& replica) {
   }
 }
 
+std::vector<std::string> read_seeds(ConfigReader& section) {
+  std::vector<std::string> seeds;
+  for (std::string& seed : section.trimmed_list("seeds")) {
+    const auto parsed = parse_host_port(seed);
+    if (!parsed) {
+      section.fail("seeds", parsed.error().message);
+    } else if (parsed->port == 0 || is_any(*parsed)) {
+      section.fail("seeds", "cannot connect to " + seed + "; use the host and port of a peer");
+    }
+    if (std::ranges::find(seeds, seed) == seeds.end()) seeds.push_back(std::move(seed));
+    if (seeds.size() > kSeedsMax) {
+      section.fail("seeds", "at most " + std::to_string(kSeedsMax) +
+                                " seeds are allowed; use a DNS name with several addresses");
+      break;
+    }
+  }
+  return seeds;
+}
+
 void read_roster_settings(ConfigFiles& files, Config& config) {
   gossip::Config& gossip = config.replica.gossip;
   files.watch("peers.membership_file", config.membership_file);
@@ -66,6 +92,7 @@ void load_peers_section(ConfigReader section, ConfigFiles& files, Config& config
   const SecretSource secret{"peers.cluster_secret_file",
                             files.path(section.text_or("cluster_secret_file", ""))};
   if (section.has("address")) gossip.address = section.address("address");
+  gossip.seeds = read_seeds(section);
   load_peer_list(section, config.replica);
   section.refuse_unknown();
 
