@@ -145,12 +145,15 @@ muster_library(picture_codec "${codec_sources}" crdt)
 target_link_libraries(picture_codec PRIVATE PkgConfig::CODECS)
 
 muster_embed(demo_files node/cli/demo/browser)
+set(completion ${CMAKE_SOURCE_DIR}/node/cli/completion)
+muster_embed(completion_scripts node/cli/completion bash=${completion}/bash.sh
+             zsh=${completion}/muster.zsh fish=${completion}/muster.fish)
 
 muster_sources(node_sources node)
 list(REMOVE_ITEM node_sources ${replica_sources} ${lmdb_sources} ${codec_sources}
                               ${CMAKE_CURRENT_SOURCE_DIR}/node/main.cc)
 muster_library(node "${node_sources}" lmdb_store CLI11::CLI11 CURL::libcurl OpenSSL::SSL
-               PkgConfig::EDIT picture_codec demo_files)
+               PkgConfig::EDIT picture_codec demo_files completion_scripts)
 set_source_files_properties(node/net/asio_impl.cc node/socket/web_socket.cc
                             PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Asio and Beast are compiled once, in one file of node; every user must see the same definitions.

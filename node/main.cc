@@ -1,9 +1,10 @@
-// muster: the table of contents. Every subcommand is a file in node/cli.
+// The `muster` program. Each subcommand is defined in node/cli.
 #include <sodium.h>
 #include <sys/prctl.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <csignal>
 #include <exception>
 #include <initializer_list>
 #include <iostream>
@@ -25,6 +26,7 @@
 #include "node/cli/cluster/sign_ins.h"
 #include "node/cli/common/command.h"
 #include "node/cli/common/help_format.h"
+#include "node/cli/completion/completion.h"
 #include "node/cli/data/backup.h"
 #include "node/cli/data/config.h"
 #include "node/cli/data/events.h"
@@ -93,7 +95,8 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   group("Run a cluster", {add_invite, add_peers, add_admins, add_sign_ins, add_config, add_forget});
   group("Manage the Slack app", {add_manifest, add_onboard, add_personas});
   group("Work with incidents", {add_ir, add_apply, add_models, add_replay, add_events});
-  group("Keep what it holds", {add_backup, add_restore, add_export, add_import});
+  group("Back up and restore", {add_backup, add_restore, add_export, add_import});
+  group("Configure your shell", {add_completion});
 }
 
 // Says what is wrong with the line, and where it says how it is written.
@@ -113,14 +116,23 @@ int run(int argc, char** argv) {
   app.require_subcommand(1);
   app.set_version_flag("--version", "muster " + std::string(node::kVersion));
   app.footer(
-      "Each command's --help shows an example.\n"
-      "Exit codes: 0 done; 1 it was tried and failed; 2 it cannot be tried (usage, configuration,\n"
-      "store); 3 done, but on fewer peers than --wait asks for.");
+      "Each command's --help shows an example. Commands find the local peer through --config,\n"
+      "MUSTER_CONFIG or /var/lib/muster/config.json. The file name - means standard input or\n"
+      "standard output.\n\n"
+      "Exit codes:\n"
+      "  0  Success\n"
+      "  1  The operation failed\n"
+      "  2  Invalid arguments, configuration or store\n"
+      "  3  The change was made, but fewer peers confirmed it than --wait requires");
   node::cli::Action action;
   add_commands(app, action);
   if (argc < 2) {
     std::cerr << app.help();
     return node::cli::kUnusable;
+  }
+  if (argv[1] == node::cli::kCompleteArgument) {
+    node::cli::print_completions(app, {argv + 2, argv + argc});
+    return node::cli::kDone;
   }
   if (const auto unknown = unknown_command(app, argc, argv)) {
     return node::cli::failed(crdt::Error(*unknown), node::cli::kUnusable);
@@ -140,6 +152,8 @@ int run(int argc, char** argv) {
 int main(int argc, char** argv) {
   // The demo starts its peers as /proc/self/exe: top and pkill would know them as "exe".
   ::prctl(PR_SET_NAME, "muster");
+  // Log rotation may signal every process named muster. Only a running server reacts.
+  std::signal(SIGUSR1, SIG_IGN);
   if (argc == 2 && argv[1] == node::kPictureWorkerArgument) return node::picture_worker_main();
   try {
     if (sodium_init() < 0) {
@@ -148,7 +162,7 @@ int main(int argc, char** argv) {
     }
     const int code = run(argc, argv);
     if (std::cout.flush() || code != node::cli::kDone) return code;
-    return node::cli::failed(crdt::Error("standard output takes no more: its disk may be full"));
+    return node::cli::failed(crdt::Error("cannot write to standard output; its disk may be full"));
   } catch (const std::exception& error) {
     std::cerr << "muster: " << error.what() << "\n";
     return node::cli::kFailed;

@@ -14,6 +14,7 @@
 #include "node/net/host_port.h"
 #include "node/os/text_file.h"
 #include "node/state/retention.h"
+#include "slack/text/ascii.h"
 
 namespace node {
 namespace {
@@ -143,6 +144,9 @@ class Loader {
     } else {
       log.fail("level", level.error().message);
     }
+    const std::string format = slack::to_lower(log.trimmed_or("format", "text"));
+    if (format != "text" && format != "json") log.fail("format", "expected text or json");
+    config.log.format = format == "json" ? LogFormat::kJson : LogFormat::kText;
     config.log.file = files_.path(log.text_or("file", ""));
     config.log.rotate_bytes =
         log.number_or("rotate_bytes", config.log.rotate_bytes, 4 << 10, std::uint64_t{1} << 40);
@@ -167,7 +171,7 @@ class Loader {
       const auto taken = std::find_if(
           all.begin(), one, [&](const auto& other) { return collide(other.second, one->second); });
       if (taken != one) {
-        root_.fail(one->first, std::string(taken->first) + " has this port; each needs its own");
+        root_.fail(one->first, std::string(taken->first) + " already uses this port");
       }
     }
   }
@@ -175,10 +179,9 @@ class Loader {
   void load_identity(const std::string& file) {
     const auto key = gossip::private_key_from_hex(files_.read({"identity_file", file}));
     if (!key) {
-      return root_.fail("identity_file",
-                        file + " holds no key (" + key.error().message +
-                            "); muster init makes one, and a machine that belongs to a "
-                            "cluster gets one with muster invite and join");
+      return root_.fail("identity_file", file + " does not contain a valid key (" +
+                                             key.error().message +
+                                             "); `muster setup` and `muster join` create one");
     }
     config.replica.gossip.identity = *key;
     const gossip::PublicKey own = gossip::public_key_of(*key);
@@ -212,7 +215,7 @@ crdt::Result<Config> load_config(const std::string& path) {
 crdt::Result<Config> load_config(const std::string& path, ConfigInputs& inputs) {
   const auto file = inputs.read(path);
   if (!file) {
-    const char* hint = is_missing_file(path) ? "; muster init makes a configuration" : "";
+    const char* hint = is_missing_file(path) ? "; create a peer with `muster setup`" : "";
     return crdt::Error(file.error().message + hint);
   }
   nlohmann::json json;

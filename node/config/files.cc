@@ -4,6 +4,7 @@
 
 #include "gossip/crypto/secret_mark.h"
 #include "node/os/log.h"
+#include "node/os/secret_text.h"
 #include "node/os/text_file.h"
 
 namespace node {
@@ -26,7 +27,7 @@ SecretSource ConfigFiles::source(ConfigReader& section, const std::string& name)
   const std::string file = path(section.text_or(name + "_file", ""));
   const std::string variable = section.text_or(name + "_env", "");
   if (!file.empty() && !variable.empty()) {
-    section.fail(name + "_file", "expected this or " + name + "_env, and not both");
+    section.fail(name + "_file", "cannot be combined with " + name + "_env");
   }
   return {section.place_of(name + (variable.empty() ? "_file" : "_env")), file, variable};
 }
@@ -34,7 +35,7 @@ SecretSource ConfigFiles::source(ConfigReader& section, const std::string& name)
 std::string ConfigFiles::read(const SecretSource& source, std::string_view hint) {
   if (source.file.empty()) {
     const char* value = std::getenv(source.variable.c_str());
-    return std::string(without_padding(value == nullptr ? "" : value));
+    return clean(source, value == nullptr ? "" : value);
   }
   const auto file = inputs_.read(source.file);
   if (!file) {
@@ -43,10 +44,17 @@ std::string ConfigFiles::read(const SecretSource& source, std::string_view hint)
   }
   if (file->world_readable) {
     config_.warnings.push_back("every user of this machine can read " + source.file +
-                               "; chmod 600 it");
+                               "; run chmod 600 on it");
   }
   record_contents(source.key, file->text);
-  return std::string(without_padding(file->text));
+  return clean(source, file->text);
+}
+
+std::string ConfigFiles::clean(const SecretSource& source, std::string_view text) {
+  auto secret = clean_secret(text);
+  if (secret) return *std::move(secret);
+  fail(source.key, source.name() + ": " + secret.error().message);
+  return "";
 }
 
 std::string ConfigFiles::read_optional(const SecretSource& source) {

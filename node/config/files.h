@@ -66,6 +66,7 @@ class ConfigFiles {
   void run_deferred();
 
  private:
+  [[nodiscard]] std::string clean(const SecretSource& source, std::string_view text);
   void record_contents(std::string_view key, std::string_view text);
 
   std::filesystem::path folder_;

@@ -76,6 +76,8 @@ void add_reloadable_keys(std::vector<ConfigKey>& keys) {
   add(
       "log.level", [](auto& c) -> auto& { return c.log.level; });
   add(
+      "log.format", [](auto& c) -> auto& { return c.log.format; });
+  add(
       "log.file", [](auto& c) -> auto& { return c.log.file; });
   add(
       "log.rotate_bytes", [](auto& c) -> auto& { return c.log.rotate_bytes; });
@@ -110,6 +112,7 @@ void add_restart_keys(std::vector<ConfigKey>& keys) {
   add("slack.", {"listen", "api_url", "proxy", "client_id", "public_url"});
   add("admin.", {"listen"});
   add("peers.", {"listen", "cluster", "list", "membership_file", "cluster_secret_file", "address"});
+  add("peers.", {"seeds"});
   add("store.", {"map_bytes"});
   add("personas.", {"allow_private_addresses"});
   add("spool.", {"dir"});

@@ -2,6 +2,7 @@
 
 #include <filesystem>
 
+#include "node/os/secret_text.h"
 #include "node/os/text_file.h"
 
 namespace node {
@@ -15,6 +16,13 @@ std::string first_word(std::string_view text) {
   return std::string(text.substr(0, text.find_first_of(" \t\r\n")));
 }
 
+crdt::Result<std::string> token_in_text(const std::string& file, std::string_view text) {
+  const auto secret = clean_secret(text);
+  if (!secret) return crdt::Error(file + ": " + secret.error().message);
+  if (secret->empty()) return crdt::Error(file + " is empty");
+  return {boost::system::in_place_value, first_word(*secret)};
+}
+
 crdt::Result<AdminToken> open_token(const std::string& file, AdminRole role, crdt::Rng& rng,
                                     std::vector<std::string>& warnings) {
   std::error_code unknown;
@@ -26,13 +34,11 @@ crdt::Result<AdminToken> open_token(const std::string& file, AdminRole role, crd
   const auto text = read_text_file(file);
   if (!text) return text.error();
   if (text->world_readable) {
-    warnings.push_back("every user of this machine can read " + file + "; chmod 600 it");
+    warnings.push_back("every user of this machine can read " + file + "; run chmod 600 on it");
   }
-  const std::string token = first_word(text->text);
-  if (token.empty()) {
-    return crdt::Error(file + " holds no token; delete it, and the peer makes a new one");
-  }
-  return AdminToken{name, role, hash_token(token)};
+  const auto token = token_in_text(file, text->text);
+  if (!token) return crdt::Error(token.error().message + "; delete it to get a new token");
+  return AdminToken{name, role, hash_token(*token)};
 }
 
 }  // namespace
@@ -65,9 +71,7 @@ crdt::Result<std::vector<AdminToken>> open_local_tokens(const std::string& data_
 crdt::Result<std::string> read_token(const std::string& file) {
   const auto text = read_text_file(file);
   if (!text) return text.error();
-  std::string token = first_word(text->text);
-  if (token.empty()) return crdt::Error(file + " holds no token");
-  return {boost::system::in_place_value, std::move(token)};
+  return token_in_text(file, text->text);
 }
 
 crdt::Result<void> publish_admin_address(const std::string& data_dir, const std::string& address) {
@@ -87,8 +91,7 @@ crdt::Result<HostPort> read_admin_address(const std::string& data_dir) {
   const auto text = read_text_file(file);
   if (!text) {
     return crdt::Error(text.error().message +
-                       "; has a peer been started on this folder? (muster "
-                       "serve)");
+                       "; the peer has never run. Start it with `muster serve`");
   }
   const auto address = parse_host_port(first_word(text->text));
   if (!address) return crdt::Error(file + ": " + address.error().message);

@@ -14,7 +14,8 @@ constexpr const char* kWhereAppTokenIs =
 // Pasting a token in place of a secret is a common mistake.
 void refuse_slack_token(std::string_view secret, const SecretSource& source, ConfigFiles& files) {
   if (secret.starts_with("xox") || secret.starts_with("xapp-")) {
-    files.fail(source.key, source.name() + " holds a token of Slack's" + kWhereSecretIs);
+    files.fail(source.key,
+               source.name() + " contains a Slack token, not a secret" + kWhereSecretIs);
   }
 }
 
@@ -36,7 +37,7 @@ void load_signing_secret(ConfigReader& section, ConfigFiles& files, bool socket_
   const SecretSource source = files.source(section, "signing_secret");
   if (!source.is_set()) {
     if (socket_mode) return;
-    files.fail(source.key, std::string("expected this or signing_secret_env, and not both") +
+    files.fail(source.key, std::string("is missing; set it or signing_secret_env") +
                                kWhereSecretIs + ". Socket Mode needs app_token_file instead");
   }
   files.defer([source, &files, &secret] {

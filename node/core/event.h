@@ -65,6 +65,7 @@ struct HttpRequest {
   std::string idempotency_key{};        // The Idempotency-Key header, or empty.
   std::string origin{};                 // The Origin header, or empty.
   bool csrf = false;                    // X-Muster-CSRF is present.
+  std::string reported_user{};          // The X-Muster-User header, or empty. Not authenticated.
 
   bool operator==(const HttpRequest&) const = default;
 };

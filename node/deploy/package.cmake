@@ -5,6 +5,9 @@ install(FILES ${deploy}/muster.service DESTINATION lib/systemd/system)
 install(FILES ${deploy}/muster.sysusers DESTINATION lib/sysusers.d RENAME muster.conf)
 install(FILES ${deploy}/muster.tmpfiles DESTINATION lib/tmpfiles.d RENAME muster.conf)
 install(FILES ${deploy}/muster.default DESTINATION /etc/default RENAME muster)
+install(FILES ${completion}/bash.sh DESTINATION share/bash-completion/completions RENAME muster)
+install(FILES ${completion}/muster.zsh DESTINATION share/zsh/vendor-completions RENAME _muster)
+install(FILES ${completion}/muster.fish DESTINATION share/fish/vendor_completions.d)
 # The manual keeps its repository layout, so that relative links work.
 install(FILES README.md ARCHITECTURE.md CONTRIBUTING.md LICENSE ${deploy}/debian/copyright
         DESTINATION share/doc/muster)

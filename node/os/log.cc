@@ -1,4 +1,5 @@
 #include "node/os/log.h"
+#include "slack/text/json_writer.h"
 
 #include <spdlog/logger.h>
 #include <spdlog/pattern_formatter.h>
@@ -33,6 +34,28 @@ spdlog::sink_ptr sink_of(const LogConfig& config) {
                                                                 config.rotate_files);
 }
 
+std::unique_ptr<spdlog::formatter> formatter_for(LogFormat format) {
+  const char* pattern = format == LogFormat::kText
+                            ? "%Y-%m-%dT%H:%M:%S.%eZ %l %v"
+                            : R"({"time":"%Y-%m-%dT%H:%M:%S.%eZ","level":"%l",%v})";
+  return std::make_unique<spdlog::pattern_formatter>(pattern, spdlog::pattern_time_type::utc);
+}
+
+// These two return the part of a line that follows its time and level.
+
+std::string text_log_fields(std::string_view text, const Uuid& request) {
+  std::string fields = request == Uuid{} ? "" : "[" + to_string(request) + "] ";
+  if (std::none_of(text.begin(), text.end(), is_control)) return fields.append(text);
+  return fields + escape_control(text);
+}
+
+std::string json_log_fields(std::string_view text, const Uuid& request) {
+  std::string fields = request == Uuid{} ? "" : R"("request":")" + to_string(request) + "\",";
+  fields += R"("message":)";
+  slack::JsonWriter(fields).string(text);
+  return fields;
+}
+
 // Passes lines to a receiver, and buffers them while there is none.
 class LogCopySink final : public spdlog::sinks::base_sink<std::mutex> {
  public:
@@ -65,11 +88,22 @@ class LogCopySink final : public spdlog::sinks::base_sink<std::mutex> {
 class Log::Spdlog {
  public:
   void write(Level level, std::string_view text, const Uuid& request) {
-    std::string line;
-    if (request != Uuid{}) line = "[" + to_string(request) + "] ";
-    const bool clean = std::none_of(text.begin(), text.end(), is_control);
-    line += clean ? std::string(text) : escape_control(text);
+    const std::string line = config.format == LogFormat::kText ? text_log_fields(text, request)
+                                                               : json_log_fields(text, request);
     logger.log(level_of(level), spdlog::string_view_t(line.data(), line.size()));
+  }
+
+  crdt::Result<void> open(const LogConfig& next) {
+    try {
+      logger.sinks() = {sink_of(next)};
+    } catch (const spdlog::spdlog_ex& error) {
+      return crdt::Error("cannot open the log: " + std::string(error.what()) +
+                         "; set log.file to a path that this user can write");
+    }
+    if (next.copied) logger.sinks().push_back(copy);
+    logger.set_formatter(formatter_for(next.format));
+    config = next;
+    return {};
   }
 
   LogConfig config;
@@ -89,27 +123,19 @@ Log::Log() : spdlog_(std::make_unique<Spdlog>()) {
   spdlog_->logger.flush_on(spdlog::level::debug);
   // Reported once: losing lines is no reason to stop serving.
   spdlog_->logger.set_error_handler([said = false](const std::string& what) mutable {
-    if (!std::exchange(said, true)) std::fprintf(stderr, "the log fails: %s\n", what.c_str());
+    if (!std::exchange(said, true))
+      std::fprintf(stderr, "cannot write to the log: %s\n", what.c_str());
   });
 }
 
 Log::~Log() = default;
 
 crdt::Result<void> Log::reconfigure(const LogConfig& config) {
-  spdlog::logger& logger = spdlog_->logger;
-  if (config == spdlog_->config && !logger.sinks().empty()) return {};
-  try {
-    logger.sinks() = {sink_of(config)};
-  } catch (const spdlog::spdlog_ex& error) {
-    return crdt::Error("cannot write the log: " + std::string(error.what()) +
-                       "; set log.file to a place that this user can write");
-  }
-  if (config.copied) logger.sinks().push_back(spdlog_->copy);
-  logger.set_formatter(std::make_unique<spdlog::pattern_formatter>("%Y-%m-%dT%H:%M:%S.%eZ %l %v",
-                                                                   spdlog::pattern_time_type::utc));
-  spdlog_->config = config;
-  return {};
+  if (config == spdlog_->config && !spdlog_->logger.sinks().empty()) return {};
+  return spdlog_->open(config);
 }
+
+crdt::Result<void> Log::reopen() { return spdlog_->open(spdlog_->config); }
 
 bool Log::writes(Level level) const { return level_of(level) >= level_of(spdlog_->config.level); }
 

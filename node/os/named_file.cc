@@ -1,39 +1,91 @@
 #include "node/os/named_file.h"
 
+#include <unistd.h>
+
 #include <array>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
+#include <filesystem>
+#include <iostream>
 #include <utility>
 
 #include "node/os/rights.h"
-#include "node/os/text_file.h"
+#include "node/os/secret_text.h"
 
 namespace node {
 namespace {
 
-constexpr std::size_t kLineBytesMax = 4096;  // The rest of a longer one is left out: it is no key.
+constexpr std::size_t kLineBytesMax = 4096;  // No secret is longer. The rest is ignored.
+constexpr const char* kStandardInput = "standard input";
 
-}  // namespace
-
-std::istream& NamedFile::from_start() const {
-  in->clear();
-  if (in->tellg() > 0) in->seekg(0);  // A pipe has no place to go back to.
-  return *in;
-}
-
-crdt::Result<NamedFile> open_to_read(const std::string& path) {
+crdt::Result<NamedFile> open_in_place(const std::string& path) {
   const RightsAt rights(path);
   NamedFile file{path, std::make_unique<std::ifstream>(path, std::ios::binary)};
   if (!*file.in) return crdt::Error("cannot read " + path + ": " + std::strerror(errno));
   return file;
 }
 
+crdt::Result<NamedFile> copy_to_temporary_file(std::istream& source, const std::string& name) {
+  const auto failure = [&name] {
+    return crdt::Error("cannot copy " + name + " to a temporary file in " + temporary_dir() + ": " +
+                       std::strerror(errno) + "; set TMPDIR to another directory");
+  };
+  std::string path = temporary_dir() + "/muster-XXXXXX";
+  const int descriptor = ::mkstemp(path.data());
+  if (descriptor < 0) return failure();
+  NamedFile file{name, std::make_unique<std::ifstream>(path, std::ios::binary)};
+  std::ofstream out(path, std::ios::binary);
+  ::unlink(path.c_str());
+  ::close(descriptor);
+  std::array<char, 64 << 10> block{};
+  while (source && out) {
+    source.read(block.data(), block.size());
+    out.write(block.data(), source.gcount());
+  }
+  if (source.bad()) return crdt::Error("cannot read " + name);
+  if (!out.flush() || !*file.in) return failure();
+  return file;
+}
+
+crdt::Result<std::string> read_secret_line(std::istream& in, const std::string& name) {
+  while (true) {
+    std::array<char, kLineBytesMax> line{};
+    in.getline(line.data(), line.size());
+    const bool has_newline = in.good();
+    const auto size = static_cast<std::size_t>(in.gcount()) - (has_newline ? 1 : 0);
+    auto secret = clean_secret({line.data(), size});
+    if (!secret) return crdt::Error(name + ": " + secret.error().message);
+    if (!secret->empty() || !has_newline) return secret;
+  }
+}
+
+}  // namespace
+
+std::istream& NamedFile::from_start() const {
+  in->clear();
+  if (in->tellg() > 0) in->seekg(0);  // A device may not support seeking.
+  return *in;
+}
+
+crdt::Result<NamedFile> open_to_read(const std::string& path) {
+  if (path == "-") return copy_to_temporary_file(std::cin, kStandardInput);
+  auto file = open_in_place(path);
+  std::error_code unknown;
+  if (!file || !std::filesystem::is_fifo(path, unknown)) return file;
+  return copy_to_temporary_file(*file->in, path);
+}
+
 crdt::Result<std::string> read_first_line(const std::string& path) {
-  const auto file = open_to_read(path);
+  if (path == "-") return read_secret_line(std::cin, kStandardInput);
+  const auto file = open_in_place(path);
   if (!file) return file.error();
-  std::array<char, kLineBytesMax> line{};
-  file->in->getline(line.data(), line.size());
-  return {boost::system::in_place_value, without_end_space(line.data())};
+  return read_secret_line(*file->in, path);
+}
+
+std::string temporary_dir() {
+  const char* chosen = std::getenv("TMPDIR");
+  return chosen != nullptr && *chosen != 0 ? chosen : "/var/tmp";
 }
 
 }  // namespace node

@@ -1,7 +1,7 @@
-// NamedFile: a file to read that the command line names. It is opened with the rights of whoever
-// owns its folder, and stays open when they are gone (node/os/rights.h).
+// Input files that a command line names. The name "-" means standard input.
 //
-// Shape    a pipe will do, as in <(pass show muster), where it is read once.
+// A file is opened with the privileges of the owner of its directory, and stays readable after the
+// process drops its own (node/os/rights.h).
 #pragma once
 
 #include <fstream>
@@ -13,15 +13,19 @@
 namespace node {
 
 struct NamedFile {
-  std::string name;
+  std::string name;  // For messages: the path, or "standard input".
   std::unique_ptr<std::ifstream> in;
 
   [[nodiscard]] std::istream& from_start() const;
 };
 
+// Standard input and pipes are first copied to a temporary file, so they too can be read twice.
 [[nodiscard]] crdt::Result<NamedFile> open_to_read(const std::string& path);
 
-// Its first line, without the space that editors leave: a key, a token or a secret.
+// Returns the key, token or secret on the first line that is not blank. See clean_secret().
 [[nodiscard]] crdt::Result<std::string> read_first_line(const std::string& path);
+
+// Returns TMPDIR, or else /var/tmp, because /tmp is often held in memory.
+[[nodiscard]] std::string temporary_dir();
 
 }  // namespace node

@@ -58,7 +58,7 @@ Owner first_owner(const std::filesystem::path& path, std::string shared = {}, in
     if (::lstat(walked.c_str(), &info) != 0) {
       if (errno == ENOENT) break;  // It will be made there.
       throw std::system_error(errno, std::generic_category(),
-                              "cannot tell whose " + walked.string() + " is");
+                              "cannot determine the owner of " + walked.string());
     }
     if (info.st_uid != 0 && info.st_uid != root) return {info.st_uid, info.st_gid, {}};
     if (is_shared(walked, info)) shared = walked;
@@ -83,20 +83,21 @@ void take_rights(const Owner& owner) {
   // Whose groups nobody knows gets that of the folder, but never root's.
   if (account == nullptr && group == 0) {
     throw std::runtime_error("user " + std::to_string(owner.user) +
-                             ", whose files these are, has no account and no group but root's: " +
-                             "chgrp the folder, or run this as that user");
+                             " owns these files, but has no account, and their group is root; " +
+                             "change the directory's group, or run this command as that user");
   }
   const int grouped =
       account != nullptr ? ::initgroups(account->pw_name, group) : ::setgroups(1, &group);
   if (grouped == 0 && ::setegid(group) == 0 && ::seteuid(owner.user) == 0) return;
   throw std::system_error(errno, std::generic_category(),
-                          "cannot take the rights of user " + std::to_string(owner.user) +
-                              ", whose files these are; run this as that user");
+                          "cannot switch to user " + std::to_string(owner.user) +
+                              ", who owns these files; run this command as that user");
 }
 
 bool holds_no_secret(std::string_view variable) {
   if (variable.starts_with("LC_")) return true;
-  for (const std::string_view name : {"LANG=", "PATH=", "TERM=", "TZ="}) {
+  for (const std::string_view name :
+       {"LANG=", "LOGNAME=", "PATH=", "SUDO_USER=", "TERM=", "TZ=", "USER="}) {
     if (variable.starts_with(name)) return true;
   }
   return false;
@@ -112,8 +113,8 @@ void forget_secrets() {
 
 void check(const Owner& owner) {
   if (owner.user != 0 || owner.shared.empty()) return;
-  throw std::runtime_error(owner.shared + " is root's, and others write to it: chown it to the " +
-                           "peer's user, or take their right to write");
+  throw std::runtime_error(owner.shared + " belongs to root but is writable by other users; " +
+                           "give it to the peer's user, or remove their write permission");
 }
 
 void become(const Owner& owner) {
@@ -144,7 +145,7 @@ crdt::Result<void> make_dir(const std::string& dir) {
   const RightsAt rights(dir);
   const int error = create_dir(dir);
   if (error == 0) return {};
-  return crdt::Error("cannot make " + dir + ": " + std::strerror(error));
+  return crdt::Error("cannot create " + dir + ": " + std::strerror(error));
 }
 
 crdt::Result<void> enter_dir(const std::string& dir) {

@@ -9,9 +9,15 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <utility>
 
 namespace node {
 namespace {
+
+// ASCII white space, a byte order mark, and the spaces that text copied from a web page can carry.
+constexpr std::array<std::string_view, 16> kPaddings{
+    " ",      "\t",     "\r",     "\n",     "\uFEFF", "\u00A0", "\u2002", "\u2003",
+    "\u2007", "\u2009", "\u200B", "\u200E", "\u2028", "\u202F", "\u2060", "\u3000"};
 
 crdt::Error failed(const char* what, const std::string& path) {
   return crdt::Error(std::string("cannot ") + what + " " + path + ": " + std::strerror(errno));
@@ -48,7 +54,7 @@ crdt::Result<TextFile> read_text_file(const std::string& path) {
   if (::fstat(descriptor, &info) == 0) file.world_readable = (info.st_mode & S_IROTH) != 0;
   if (!S_ISREG(info.st_mode)) {
     ::close(descriptor);
-    return crdt::Error("cannot read " + path + ": it is no regular file");
+    return crdt::Error("cannot read " + path + ": it is not a regular file");
   }
   std::array<char, 4096> buffer{};
   ssize_t count = 0;
@@ -61,18 +67,18 @@ crdt::Result<TextFile> read_text_file(const std::string& path) {
   errno = error;
   if (count < 0) return failed("read", path);
   if (file.text.size() > kTextFileBytesMax)
-    return crdt::Error(path + " is too large to be what it should be");
+    return crdt::Error(path + " is too large; the limit is 1 MiB");
   return file;
 }
 
-std::string_view without_end_space(std::string_view text) {
-  return text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
-}
-
 std::string_view without_padding(std::string_view text) {
-  if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
-  text = without_end_space(text);
-  return text.empty() ? text : text.substr(text.find_first_not_of(" \t\r\n"));
+  for (std::size_t before = 0; std::exchange(before, text.size()) != text.size();) {
+    for (const std::string_view padding : kPaddings) {
+      if (text.starts_with(padding)) text.remove_prefix(padding.size());
+      if (text.ends_with(padding)) text.remove_suffix(padding.size());
+    }
+  }
+  return text;
 }
 
 crdt::Result<void> write_new_file(const std::string& path, std::string_view text) {

@@ -19,10 +19,7 @@ struct TextFile {
 // An Error where it is a folder, a pipe or a device.
 [[nodiscard]] crdt::Result<TextFile> read_text_file(const std::string& path);
 
-// Editors end a file's last line; a secret or a name in it ends before that.
-[[nodiscard]] std::string_view without_end_space(std::string_view text);
-
-// Removes a UTF-8 byte order mark and the white space at both ends.
+// Removes byte order marks and white space, including no-break spaces, from both ends.
 [[nodiscard]] std::string_view without_padding(std::string_view text);
 
 // Mode 0600. Never replaces a file: an Error where one is there.

@@ -3,20 +3,14 @@
 #include <algorithm>
 #include <boost/asio/post.hpp>
 #include <csignal>
-#include <filesystem>
-#include <tuple>
 #include <utility>
 
-#include "crdt/repository/repository.h"
-#include "gossip/roster/entry.h"
 #include "node/admin/streams.h"
 #include "node/config/local_access.h"
 #include "node/core/version.h"
 #include "node/os/clock.h"
-#include "node/os/dir_lock.h"
 #include "node/os/entropy.h"
 #include "node/os/system_facts.h"
-#include "node/os/text_file.h"
 #include "node/os/time_zone.h"
 
 namespace node {
@@ -35,57 +29,12 @@ constexpr std::size_t kAdminBodyBytesMax = 32 << 20;
 constexpr std::size_t kUnknownBodyBytesMax = 128 << 10;
 constexpr std::size_t kAdminConnectionsMax = 256;  // People, a scraper, and their mistakes.
 
-// Whether there is anybody who could fill an empty store.
-bool knows_others(const gossip::Config& config) {
-  const gossip::PublicKey own = public_key_of(config.identity);
-  const auto is_other = [&](const crdt::Record& record) {
-    const auto entry = gossip::read_entry(config.cluster, record);
-    return entry && entry->member.node_key != own;
-  };
-  return !config.peers.empty() || std::any_of(config.roster.begin(), config.roster.end(), is_other);
-}
-
-// That this node has had a store. Where it founded the cluster, nothing else outside of the store
-// says so: its membership file names nobody who could tell it.
-std::string served_note(const Config& config) { return config.membership_file + ".served"; }
-
-bool has_served(const Config& config) {
-  std::error_code unknown;
-  return !config.membership_file.empty() && std::filesystem::exists(served_note(config), unknown);
-}
-
-void note_served(const Config& config, Log& log) {
-  if (config.membership_file.empty() || has_served(config)) return;
-  const auto written = write_new_file(
-      served_note(config),
-      "This node has had a store. An empty one is filled by other peers before it serves.\n");
-  if (!written) log.write(Level::kWarning, written.error().message);
-}
-
-// Whether a store that does not open may do so later: locks are let go of, and disks get room.
-bool may_pass(const Config& config) {
-  constexpr std::uint64_t kJournalRoom = 64 << 20;  // Twice what a new one takes.
-  const DiskSpace disk = disk_space_of(config.data_dir);
-  const bool full = disk.bytes > 0 && disk.free_bytes < config.disk_reserve_bytes + kJournalRoom;
-  return full || !DirLock::acquire(config.data_dir);
-}
-
-// A journal is made after the file it belongs to: alone, it is what is left of a store.
-bool lost_its_data(const std::string& dir) {
-  std::error_code error;
-  if (std::filesystem::exists(dir + "/data.mdb", error) || error) return false;
-  const std::filesystem::directory_iterator files(dir, error);
-  return std::any_of(begin(files), end(files), [](const auto& file) {
-    return JournalFile::is_called(file.path().filename().string());
-  });
-}
-
 }  // namespace
 
 Server::Server(const Config& config, Log& log)
     : log_(log),
       rng_(seed_from_system()),
-      signals_(io_, SIGTERM, SIGINT),
+      signals_(io_, SIGTERM, SIGINT, SIGUSR1),
       reloader_(config, log, [this](const Config& next) { return reconfigure(next); }),
       wake_timer_(io_.get_executor()),
       stop_timer_(io_.get_executor()),
@@ -102,12 +51,12 @@ Server::~Server() = default;
 boost::system::result<std::unique_ptr<Server>, StartFailure> Server::open(const Config& config,
                                                                           Log& log) {
   std::unique_ptr<Server> server(new Server(config, log));
-  if (const auto stored = server->open_store(config); !stored) {
-    server.reset();  // And with it the store's lock.
-    return StartFailure{stored.error(), !may_pass(config)};
+  auto store = open_local_store(config, log);
+  if (!store) return StartFailure{store.error(), !store_may_open_later(config)};
+  server->store_ = std::move(*store);
+  if (const auto updated = update_catch_up_state(server->store_, config, log); !updated) {
+    return StartFailure{updated.error()};
   }
-  if (const auto judged = server->judge_standing(config); !judged)
-    return StartFailure{judged.error()};
   if (const auto listening = server->listen(config); !listening)
     return StartFailure{listening.error()};
   auto outbound = OutboundServices::open(server->io_, config, *server, log);
@@ -120,82 +69,18 @@ boost::system::result<std::unique_ptr<Server>, StartFailure> Server::open(const 
   server->rng_.fill(seed);
   Performer& performer = *server;
   server->tokens_ = server->open_access(config.data_dir);
-  server->driver_ = std::make_unique<Driver>(*server->store_, performer,
+  server->driver_ = std::make_unique<Driver>(*server->store_.front, performer,
                                              server->replica_config(config), seed, read_clock());
   server->driver_->time_events_with([] { return read_clock().steady; });
-  if (!server->driver_->read_only()) note_served(config, log);
+  if (!server->driver_->read_only()) mark_as_served(config, log);
   return server;
-}
-
-crdt::Result<void> Server::open_store(const Config& config) {
-  LmdbStore::Options store;
-  store.dir = config.data_dir;
-  store.cluster = config.replica.gossip.cluster;
-  store.node = config.replica.name;
-  store.map_bytes = config.map_bytes;
-  store.disk_reserve_bytes = config.disk_reserve_bytes;
-  const bool refillable = knows_others(config.replica.gossip);
-  if (refillable) {
-    store.on_put_aside = [this](const std::string& text) { log_.write(Level::kError, text); };
-  }
-  if (lost_its_data(config.data_dir)) {
-    const std::string what = "data.mdb is missing in " + config.data_dir + ", its journal is not";
-    if (!refillable) {
-      return crdt::Error(what + "; put it back, or " + LmdbStore::way_out(config.data_dir));
-    }
-    log_.write(Level::kError,
-               what + ": this node begins with an empty store, which its peers fill");
-  }
-  auto opened = LmdbStore::open(store);
-  if (!opened) return opened.error();
-  lmdb_ = std::move(*opened);
-  journal_ = std::make_unique<JournalFile>(config.data_dir);
-  store_ = std::make_unique<WriteBehind>(*lmdb_, *journal_, WriteBehind::Limits{});
-  auto replayed = store_->open();
-  if (!replayed && refillable) {
-    if (const auto anew = lmdb_->put_aside(replayed.error().message); !anew) return anew;
-    replayed = store_->open();
-  }
-  if (replayed) return {};
-  return crdt::Error(replayed.error().message + "; " + LmdbStore::way_out(config.data_dir));
-}
-
-// A copy must not pass for the store it was made of: it may lack what that one has acknowledged.
-crdt::Result<void> Server::judge_standing(const Config& config) {
-  crdt::Repository repository;
-  repository.use(store_->begin());
-  const auto opened = repository.open();  // A damaged log is the Replica's to repair.
-  std::string why = repository.catching_up();
-  if (opened && repository.head() == 0 && has_served(config)) {
-    why = "its store is gone, and it began with an empty one";
-  }
-  if (lmdb_->copied()) why = "its file is a copy of the one that was last served";
-  if (config.accept_restored && !why.empty()) {
-    log_.write(Level::kWarning, "serving at once, as --accept-restored says, although " + why);
-    why.clear();
-  }
-  if (why == repository.catching_up()) {
-    store_->abort();
-  } else {
-    repository.set_catching_up(why);
-    if (const auto marked = store_->commit(); !marked) {
-      return crdt::Error("cannot mark the store in " + config.data_dir +
-                         " as a copy: " + marked.error().message);
-    }
-  }
-  if (!why.empty()) {
-    log_.write(Level::kWarning,
-               "this peer serves nothing before it has caught up with another one: " + why +
-                   "; if this copy is all there is, start it once with --accept-restored");
-  }
-  return lmdb_->copied() ? lmdb_->adopt_file() : crdt::Result<void>();
 }
 
 // A peer that operators cannot ask still serves: a full disk is the likely reason.
 std::vector<AdminToken> Server::open_access(const std::string& data_dir) {
   std::vector<std::string> warnings;
   const auto warn = [&warnings](const crdt::Error& error) {
-    warnings.push_back("the admin API of this start cannot be used: " + error.message);
+    warnings.push_back("the admin API is unavailable until the next start: " + error.message);
   };
   auto tokens = open_local_tokens(data_dir, rng_, warnings);
   if (!tokens) warn(tokens.error());
@@ -264,7 +149,7 @@ crdt::Result<void> Server::reconfigure(const Config& config) {
   slack_->set_limits(config.body_bytes_max, config.connections_max);
   slack_->set_log_requests(log_.writes(Level::kDebug));
   admin_->set_log_requests(log_.writes(Level::kDebug));
-  lmdb_->set_disk_reserve(config.disk_reserve_bytes);
+  store_.lmdb->set_disk_reserve(config.disk_reserve_bytes);
   outbound_->reconfigure(config);
   if (socket_mode_) socket_mode_->reconfigure(config.slack_api.app_token, config.body_bytes_max);
   driver_->reconfigure(replica_config(config));
@@ -293,12 +178,12 @@ void Server::run() {
 SystemFacts Server::measure(const HttpRequest& request) {
   const DiskSpace disk = disk_space_of(reloader_.running().data_dir);
   SystemFacts facts;
-  facts.store_bytes = store_->size().used_bytes;
+  facts.store_bytes = store_.front->size().used_bytes;
   facts.disk_free_bytes = disk.free_bytes;
   facts.disk_bytes = disk.bytes;
   facts.disk_reserve_bytes = reloader_.running().disk_reserve_bytes;
-  facts.journal_pages = store_->journal_pages();
-  facts.commits = store_->commits();
+  facts.journal_pages = store_.front->journal_pages();
+  facts.commits = store_.front->commits();
   facts.descriptors = descriptors_.read(read_clock().steady, admin_->connections());
   facts.descriptors_max = descriptors_allowed();
   facts.memory_bytes = resident_anonymous_bytes();
@@ -326,11 +211,11 @@ bool Server::submit(Event event) {
 void Server::check_journal(crdt::Instant now) {
   if (now < journal_due_) return;
   journal_due_ = now + kCheckJournalEvery;
-  if (store_->check_journal()) return;
+  if (store_.front->check_journal()) return;
   log_.write(
       Level::kError,
-      "the disk has altered the journal of the store: what waits in it is written anew. Look "
-      "at the disk (dmesg, smartctl -a)");
+      "the store's journal is corrupt on disk; rewriting its pending changes from memory. Check "
+      "the disk with dmesg and smartctl -a");
 }
 
 void Server::schedule_turn() {
@@ -422,6 +307,7 @@ void Server::wait_for_signal() {
 
 void Server::on_signal(int number) {
   wait_for_signal();
+  if (number == SIGUSR1) return reopen_log();
   switch (stage_) {
     case Stage::kServing:
       service_manager_.tell("STOPPING=1");
@@ -434,10 +320,16 @@ void Server::on_signal(int number) {
   }
 }
 
+void Server::reopen_log() {
+  const auto reopened = log_.reopen();
+  if (!reopened) return log_.write(Level::kError, reopened.error().message);
+  log_.write(Level::kInfo, "reopened the log on SIGUSR1");
+}
+
 void Server::begin_drain() {
   stage_ = Stage::kDraining;
   const std::chrono::milliseconds drain = reloader_.running().drain;
-  log_.write(Level::kInfo, "draining: /readyz says so; everything is served for another " +
+  log_.write(Level::kInfo, "draining: /readyz now returns 503; serving requests for another " +
                                std::to_string(drain.count()) + " ms");
   static_cast<void>(submit(Draining{}));  // Never refused: it is no work.
   slack_->drain();
@@ -447,9 +339,9 @@ void Server::begin_drain() {
 
 void Server::begin_stop() {
   stage_ = Stage::kStopping;
-  log_.write(Level::kInfo, "stopping: open exchanges are answered first");
+  log_.write(Level::kInfo, "stopping: finishing open requests");
   wait_then(kGracePeriod, [this] {
-    log_.write(Level::kWarning, "some exchanges were not answered in time");
+    log_.write(Level::kWarning, "some requests did not finish before shutdown");
     io_.stop();
   });
   still_open_ = socket_mode_ ? 3 : 2;

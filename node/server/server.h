@@ -21,16 +21,14 @@
 #include "node/config/config.h"
 #include "node/config/reloader.h"
 #include "node/core/intake.h"
-#include "node/disk/journal_file.h"
-#include "node/disk/lmdb_store.h"
 #include "node/engine/driver.h"
-#include "node/engine/write_behind.h"
 #include "node/net/http_server.h"
 #include "node/net/peer_transport.h"
 #include "node/net/tcp.h"
 #include "node/os/log.h"
 #include "node/os/service_manager.h"
 #include "node/server/descriptor_count.h"
+#include "node/server/local_store.h"
 #include "node/server/outbound.h"
 #include "node/socket/client.h"
 
@@ -59,7 +57,7 @@ class Server final : private Performer, private Intake {
   // Serves until it is told to stop, and returns. SIGTERM, SIGHUP: for Config::drain all is served
   // as before while /readyz says 503; then nothing more is accepted, and what is open is answered
   // for at most kGracePeriod. SIGINT, from somebody who waits, does without the draining. Each
-  // further signal ends the wait at hand.
+  // further signal ends the wait at hand. SIGUSR1 reopens the log file.
   void run();
 
  private:
@@ -77,8 +75,6 @@ class Server final : private Performer, private Intake {
   Uuid next_uuid() override;
   void note(Notice notice) override { log_.write(notice); }
 
-  [[nodiscard]] crdt::Result<void> open_store(const Config& config);
-  [[nodiscard]] crdt::Result<void> judge_standing(const Config& config);
   [[nodiscard]] crdt::Result<void> listen(const Config& config);
   [[nodiscard]] crdt::Result<void> open_socket_mode(const Config& config);
   [[nodiscard]] ReplicaConfig replica_config(const Config& config) const;
@@ -94,6 +90,7 @@ class Server final : private Performer, private Intake {
   void on_wake();
   void wait_for_signal();
   void on_signal(int number);
+  void reopen_log();
   void begin_drain();
   void begin_stop();
   void wait_then(std::chrono::milliseconds time, std::function<void()> go_on);
@@ -102,9 +99,7 @@ class Server final : private Performer, private Intake {
   Log& log_;
   boost::asio::io_context io_{1};  // One thread: no need to wake others.
   crdt::Rng rng_;
-  std::unique_ptr<LmdbStore> lmdb_;
-  std::unique_ptr<JournalFile> journal_;
-  std::unique_ptr<WriteBehind> store_;  // In front of both: what the driver sees.
+  LocalStore store_;
   std::unique_ptr<HttpServer> slack_;
   std::unique_ptr<HttpServer> admin_;
   std::unique_ptr<PeerTransport> peers_;

@@ -25,6 +25,9 @@ using Clock = std::chrono::steady_clock;
 
 constexpr std::chrono::milliseconds kLookEvery{5};  // Between looks at what has no event.
 
+// A command that names no peer must not find a real one on this machine.
+[[maybe_unused]] const int kNoDefaultPeer = ::setenv("MUSTER_CONFIG", "/dev/null/config.json", 1);
+
 int left_ms(Clock::time_point deadline) {
   const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - Clock::now());
   return static_cast<int>(std::max<std::int64_t>(0, left.count()));

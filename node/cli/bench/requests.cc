@@ -230,7 +230,7 @@ crdt::Result<BenchFigures> run_target(const BenchRequestsOptions& options) {
   const SignedRequests::Destination destination{
       url->host + ":" + std::to_string(url->port),
       url->target == "/" ? std::string(slack::kCommandsPath) : url->target,
-      std::string(without_end_space(secret->text))};
+      std::string(without_padding(secret->text))};
   auto generator = LoadGenerator::connect(url->host, url->port, options.connections);
   if (!generator) return generator.error();
   const Workload workload(

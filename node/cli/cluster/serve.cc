@@ -10,6 +10,7 @@
 #include <memory>
 #include <string>
 
+#include "node/cli/common/default_config.h"
 #include "node/cli/common/descriptor_limit.h"
 #include "node/config/config.h"
 #include "node/os/log.h"
@@ -54,15 +55,15 @@ void say_listening(const ServeOptions& options, const std::string& addresses,
 crdt::Result<void> refuse_root(const ServeOptions& options, const std::string& path) {
   const std::string owner = other_owner_of(path);
   if (owner.empty()) return {};
-  return crdt::Error(path + " is not root's, so root does not serve it; its owner does: sudo -u " +
+  return crdt::Error(path + " does not belong to root; run the peer as its owner: sudo -u " +
                      owner + " muster serve --config " + options.config +
                      (options.accept_restored ? " --accept-restored" : ""));
 }
 
 int serve(const ServeOptions& options) {
   if (options.ready_fd != kStdout && ::fcntl(options.ready_fd, F_GETFD) < 0) {
-    return failed(crdt::Error("--ready-fd names no open descriptor; leave it out, or open it as "
-                              "in: muster serve ... --ready-fd 3 3>FILE"),
+    return failed(crdt::Error("--ready-fd is not an open descriptor; open it as in: muster serve "
+                              "--ready-fd 3 3>FILE"),
                   kUnusable);
   }
   prepare_process();
@@ -94,7 +95,7 @@ int serve(const ServeOptions& options) {
   try {
     (*server)->run();
   } catch (const std::exception& error) {
-    (*log)->write(Level::kError, std::string("this peer cannot go on: ") + error.what());
+    (*log)->write(Level::kError, std::string("stopping after a fatal error: ") + error.what());
     throw;
   }
   (*log)->write(Level::kInfo, "stopped");
@@ -105,23 +106,27 @@ int serve(const ServeOptions& options) {
 
 void add_serve(CLI::App& app, Action& action) {
   auto options = std::make_shared<ServeOptions>();
-  CLI::App* command = app.add_subcommand("serve", "run one peer until SIGTERM or ctrl-C");
-  command->add_option("--config", options->config, "its configuration (muster init makes one)")
-      ->required();
-  command->add_option(
-      "--ready-fd", options->ready_fd,
-      "write the line that begins with \"listening\" to this descriptor, not to stdout");
+  CLI::App* command = app.add_subcommand("serve", "Run a peer until it is stopped");
+  command->add_option("--config", options->config, kConfigOptionHelp);
+  command->add_option("--ready-fd", options->ready_fd,
+                      "Write the \"listening\" line to this descriptor instead of standard output");
   command->add_flag("--accept-restored", options->accept_restored,
-                    "serve a restored or copied store at once, although no other peer has brought "
-                    "what it may lack; for the last copy there is");
+                    "Serve a restored or copied store without catching up first. Use it only if no "
+                    "other copy exists");
   command->footer(
-      "The peer reloads its configuration and Slack's secrets when their files change.\n"
-      "SIGTERM drains first: for drain_ms of the configuration /readyz says 503, so that load\n"
-      "balancers look elsewhere, and everything is served. A second one, or ctrl-C, skips that.\n"
-      "Exit code 2: the line, the configuration or the store is wrong. 1: what it needs was not\n"
-      "there (an address in use, room on a disk), so it is worth another start.\n"
-      "\nExample:\n  muster serve --config /var/lib/muster/config.json");
-  command->callback([options, &action] { action = [options] { return serve(*options); }; });
+      "The peer reloads its configuration and Slack secrets when their files change.\n\n"
+      "Signals:\n"
+      "  SIGTERM, SIGHUP  Fail /readyz for drain_ms while still serving requests, then stop\n"
+      "  SIGINT           Stop without draining, as does a second SIGTERM\n"
+      "  SIGUSR1          Reopen the log file\n\n"
+      "Exit code 2 means that the arguments, the configuration or the store are invalid. Exit code "
+      "1\n"
+      "means that another attempt may succeed, for example because a port was in use.\n"
+      "\nExample:\n  muster serve --config peer/config.json");
+  command->callback([options, &action] {
+    if (options->config.empty()) options->config = require_default_config();
+    action = [options] { return serve(*options); };
+  });
 }
 
 }  // namespace node::cli

@@ -2,6 +2,8 @@
 
 #include <CLI/CLI.hpp>
 
+#include "node/cli/common/default_config.h"
+#include "node/cli/common/invoking_user.h"
 #include "node/cli/common/store_place.h"
 #include "node/config/config.h"
 #include "node/config/local_access.h"
@@ -16,7 +18,7 @@ namespace {
 crdt::Result<HostPort> address_of(const AdminOptions& options, const std::string& data_dir) {
   if (!options.address.empty()) return parse_host_port(options.address);
   if (!data_dir.empty()) return read_admin_address(data_dir);
-  return crdt::Error("no peer is named: --data, --config or --address");
+  return crdt::Error("name a peer with --config, --data or --address");
 }
 
 // Its first word.
@@ -24,7 +26,7 @@ std::string named_token(const std::string& file) {
   const auto line = read_first_line(file);
   if (!line) throw CLI::ValidationError("--token-file", line.error().message);
   const std::string token = line->substr(0, line->find_first_of(" \t"));
-  if (token.empty()) throw CLI::ValidationError("--token-file", file + " holds no token");
+  if (token.empty()) throw CLI::ValidationError("--token-file", file + " is empty");
   return token;
 }
 
@@ -32,8 +34,8 @@ crdt::Result<std::string> token_of(const AdminOptions& options, const std::strin
   if (!options.token.empty()) return {boost::system::in_place_value, options.token};
   if (data_dir.empty()) {
     return crdt::Error(
-        "--address needs --token-file: a copy of operator.token or reader.token, "
-        "which lie in the peer's data folder");
+        "--address needs --token-file; use a token from `muster admins grant`, or a copy of "
+        "operator.token or reader.token from the peer's data_dir");
   }
   auto token = read_token(operator_token_file(data_dir));
   if (token) return token;
@@ -45,18 +47,16 @@ crdt::Result<std::string> token_of(const AdminOptions& options, const std::strin
 }  // namespace
 
 void add_admin_options(CLI::App& command, AdminOptions& options) {
-  CLI::Option* data =
-      command.add_option("--data", options.data, "the peer's data_dir, on its machine");
-  command.add_option("--config", options.config, "or its configuration, which names that")
-      ->excludes(data);
-  command.add_option("--address", options.address, "or its admin address, host:port");
+  CLI::Option* config = command.add_option("--config", options.config, kConfigOptionHelp);
+  command.add_option("--data", options.data, kDataOptionHelp)->excludes(config);
+  command.add_option("--address", options.address, "The admin address of a peer, as host:port");
   command.add_option_function<std::string>(
       "--token-file", [&options](const std::string& file) { options.token = named_token(file); },
-      "holds the token; default: operator.token in the peer's data_dir");
+      "A file with the admin token, or - for standard input (default: operator.token in data_dir)");
 }
 
-void require_peer(const AdminOptions& options) {
-  if (!options.names_peer()) throw CLI::RequiredError("--data, --config or --address");
+void require_peer(AdminOptions& options) {
+  if (!options.names_peer()) options.config = require_default_config();
 }
 
 crdt::Result<std::string> data_dir_of(const AdminOptions& options) {
@@ -84,6 +84,8 @@ HttpCall AdminClient::call_of(std::string_view method, std::string_view target,
                               const nlohmann::json& body) const {
   HttpCall call{std::string(method), std::string(target), {}, {}};
   call.headers.emplace_back("Authorization", "Bearer " + token_);
+  if (const auto user = invoking_user(); !user.empty())
+    call.headers.emplace_back("X-Muster-User", user);
   if (body.is_null()) return call;
   call.headers.emplace_back("Content-Type", "application/json");
   call.body = slack::json_text(body);
@@ -99,9 +101,9 @@ crdt::Result<HttpAnswer> AdminClient::send(const HttpCall& call) {
   auto answer = http_.call(call);
   failure_ = answer && answer->status == 400 ? kUnusable : kFailed;  // It made no sense.
   if (!answer) {
-    return crdt::Error(answer.error().message +
-                       "; does the peer run? It answers at its admin.listen alone, not where peers "
-                       "link with it");
+    return crdt::Error(
+        answer.error().message +
+        "; check that the peer is running and that this is its admin.listen address");
   }
   return answer;
 }
@@ -175,7 +177,7 @@ crdt::Error refusal_in(const HttpAnswer& answer) {
   if (json.is_object() && json.contains("error") && json["error"].is_string()) {
     return crdt::Error(json["error"].get<std::string>());
   }
-  return crdt::Error("what answers there is no peer's admin address, by its answer of " +
+  return crdt::Error("this does not look like a peer's admin address: it returned HTTP " +
                      std::to_string(answer.status));
 }
 

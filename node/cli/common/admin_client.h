@@ -32,8 +32,8 @@ struct AdminOptions {
 // Adds the four options. `options` outlives `command`.
 void add_admin_options(CLI::App& command, AdminOptions& options);
 
-// For a command's callback: throws the usage error of a line that names no peer.
-void require_peer(const AdminOptions& options);
+// For a command's callback. If the line names no peer, uses require_default_config().
+void require_peer(AdminOptions& options);
 
 // options.data, or what options.config says; empty where neither is given.
 [[nodiscard]] crdt::Result<std::string> data_dir_of(const AdminOptions& options);

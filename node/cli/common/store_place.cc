@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <filesystem>
 
+#include "node/cli/common/default_config.h"
 #include "node/os/rights.h"
 
 namespace node::cli {
@@ -14,9 +15,8 @@ crdt::Result<StorePlace> place_at(const std::string& data_dir) {
   std::error_code unknown;
   if (std::filesystem::exists(config, unknown) &&
       !std::filesystem::exists(data_dir + "/data.mdb", unknown)) {
-    return crdt::Error(
-        data_dir + " holds a peer's configuration, and its store lies elsewhere: use --config " +
-        config);
+    return crdt::Error(data_dir + " contains a peer's configuration, not its store; use --config " +
+                       config);
   }
   return StorePlace{data_dir, {}, {}, {}};
 }
@@ -24,16 +24,17 @@ crdt::Result<StorePlace> place_at(const std::string& data_dir) {
 }  // namespace
 
 void add_place_options(CLI::App& command, PlaceOptions& options) {
-  CLI::Option_group* place = command.add_option_group("place", "Which peer");
-  place->set_help_flag();  // The command has one.
-  place->add_option("--config", options.config, "the peer's configuration, on its machine");
-  place->add_option("--data", options.data, "its data_dir, without a configuration");
-  place->require_option(1);
+  CLI::Option* config = command.add_option("--config", options.config, kConfigOptionHelp);
+  const CLI::Option* data =
+      command.add_option("--data", options.data, kDataOptionHelp)->excludes(config);
+  command.parse_complete_callback([&options, config, data] {
+    if (config->empty() && data->empty()) options.config = require_default_config();
+  });
 }
 
 crdt::Result<StorePlace> enter_place(const PlaceOptions& options) {
   const std::string& named = options.config.empty() ? options.data : options.config;
-  if (named.empty()) return crdt::Error("no peer is named: the path is empty");
+  if (named.empty()) return crdt::Error("the path of --config or --data is empty");
   enter(named);
   if (options.config.empty()) return place_at(options.data);
   auto place = store_place_in(options.config);

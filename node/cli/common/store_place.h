@@ -14,7 +14,7 @@ struct PlaceOptions {
   std::string data;
 };
 
-// Adds --config and --data, of which a line needs one. `options` outlives `command`.
+// Adds --config and --data, or else uses the default configuration. `options` outlives `command`.
 void add_place_options(CLI::App& command, PlaceOptions& options);
 
 // Finds the store, and becomes its owner (node/os/rights.h): what else the line names is opened

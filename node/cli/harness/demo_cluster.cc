@@ -23,7 +23,7 @@ crdt::Result<TextFile> read_or_write(const std::filesystem::path& file, const st
     if (auto written = write_new_file(file, fresh + "\n"); !written) return written.error();
   }
   auto held = read_text_file(file);
-  if (held) held->text = std::string(without_end_space(held->text));
+  if (held) held->text = std::string(without_padding(held->text));
   return held;
 }
 

@@ -18,7 +18,7 @@ constexpr std::chrono::seconds kStopWithin{5};  // Above the server's own grace 
 // The last line of what a peer printed: its reason, if it would not start.
 std::string last_words(const std::filesystem::path& output) {
   const auto file = read_text_file(output);
-  const std::string_view text = file ? without_end_space(file->text) : std::string_view();
+  const std::string_view text = file ? without_padding(file->text) : std::string_view();
   if (text.empty()) return "it printed nothing";
   return std::string(text.substr(text.rfind('\n') + 1));
 }

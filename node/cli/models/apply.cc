@@ -1,16 +1,13 @@
 #include "node/cli/models/apply.h"
 
-#include <pwd.h>
-#include <unistd.h>
-
 #include <CLI/CLI.hpp>
-#include <cstdlib>
 #include <filesystem>
 #include <iostream>
 #include <memory>
 
 #include "node/admin/apply_plan.h"
 #include "node/cli/common/admin_client.h"
+#include "node/cli/common/invoking_user.h"
 #include "node/cli/common/wait_options.h"
 #include "node/core/display_text.h"
 #include "node/os/log.h"
@@ -31,12 +28,6 @@ struct ApplyOptions {
   bool prune = false;
   bool json = false;
 };
-
-std::string invoking_user() {
-  if (const char* name = std::getenv("SUDO_USER")) return name;
-  const passwd* account = ::getpwuid(::getuid());
-  return account == nullptr ? "" : account->pw_name;
-}
 
 crdt::Result<nlohmann::json> read_apply_file(const std::string& path) {
   std::string bytes;

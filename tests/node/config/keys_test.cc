@@ -82,7 +82,8 @@ TEST_F(ConfigKeys, AdoptsEverySettingThatReloads) {
   EXPECT_EQ(config.body_bytes_max, 5000U);
   EXPECT_EQ(config.connections_max, 3U);
   EXPECT_EQ(config.disk_reserve_bytes, 4U);
-  EXPECT_EQ(config.log, (node::LogConfig{node::Level::kDebug, path("log"), 6000, 7}));
+  EXPECT_EQ(config.log,
+            (node::LogConfig{node::Level::kDebug, node::LogFormat::kText, path("log"), 6000, 7}));
   EXPECT_EQ(config.replica.app.personas.queue_size, 8U);
   EXPECT_EQ(config.replica.app.personas.dead_letter_size, 9U);
   EXPECT_EQ(config.replica.app.personas.sweep_every.count(), 10);

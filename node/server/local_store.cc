@@ -1,0 +1,126 @@
+#include "node/server/local_store.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <string>
+#include <utility>
+
+#include "crdt/repository/repository.h"
+#include "gossip/roster/entry.h"
+#include "node/os/dir_lock.h"
+#include "node/os/system_facts.h"
+#include "node/os/text_file.h"
+
+namespace node {
+namespace {
+
+// Whether another peer could fill an empty store.
+bool knows_others(const gossip::Config& config) {
+  const gossip::PublicKey own = public_key_of(config.identity);
+  const auto is_other = [&](const crdt::Record& record) {
+    const auto entry = gossip::read_entry(config.cluster, record);
+    return entry && entry->member.node_key != own;
+  };
+  return !config.peers.empty() || std::any_of(config.roster.begin(), config.roster.end(), is_other);
+}
+
+// The first peer's membership file names no other peer, so only this file can tell a wiped store
+// from a new cluster.
+std::string served_marker(const Config& config) { return config.membership_file + ".served"; }
+
+bool has_served(const Config& config) {
+  std::error_code unknown;
+  return !config.membership_file.empty() && std::filesystem::exists(served_marker(config), unknown);
+}
+
+// The journal is created after the data file, so a journal alone means that the file was deleted.
+bool lost_data_file(const std::string& dir) {
+  std::error_code error;
+  if (std::filesystem::exists(dir + "/data.mdb", error) || error) return false;
+  const std::filesystem::directory_iterator files(dir, error);
+  return std::any_of(begin(files), end(files), [](const auto& file) {
+    return JournalFile::is_called(file.path().filename().string());
+  });
+}
+
+}  // namespace
+
+crdt::Result<LocalStore> open_local_store(const Config& config, Log& log) {
+  LmdbStore::Options options;
+  options.dir = config.data_dir;
+  options.cluster = config.replica.gossip.cluster;
+  options.node = config.replica.name;
+  options.map_bytes = config.map_bytes;
+  options.disk_reserve_bytes = config.disk_reserve_bytes;
+  const bool refillable = knows_others(config.replica.gossip);
+  if (refillable) {
+    options.on_put_aside = [&log](const std::string& text) { log.write(Level::kError, text); };
+  }
+  if (lost_data_file(config.data_dir)) {
+    const std::string what = config.data_dir + " has a journal, but data.mdb is missing";
+    if (!refillable) {
+      return crdt::Error(what + "; put it back, or " + LmdbStore::way_out(config.data_dir));
+    }
+    log.write(Level::kError, what + "; starting with an empty store, which other peers will fill");
+  }
+  auto opened = LmdbStore::open(options);
+  if (!opened) return opened.error();
+  LocalStore store{std::move(*opened), std::make_unique<JournalFile>(config.data_dir), nullptr};
+  store.front = std::make_unique<WriteBehind>(*store.lmdb, *store.journal, WriteBehind::Limits{});
+  auto replayed = store.front->open();
+  if (!replayed && refillable) {
+    if (const auto moved = store.lmdb->put_aside(replayed.error().message); !moved) {
+      return moved.error();
+    }
+    replayed = store.front->open();
+  }
+  if (replayed) return store;
+  return crdt::Error(replayed.error().message + "; " + LmdbStore::way_out(config.data_dir));
+}
+
+bool store_may_open_later(const Config& config) {
+  constexpr std::uint64_t kJournalRoom = 64 << 20;  // Twice the size of a new journal.
+  const DiskSpace disk = disk_space_of(config.data_dir);
+  const bool full = disk.bytes > 0 && disk.free_bytes < config.disk_reserve_bytes + kJournalRoom;
+  return full || !DirLock::acquire(config.data_dir);
+}
+
+crdt::Result<void> update_catch_up_state(LocalStore& store, const Config& config, Log& log) {
+  crdt::Repository repository;
+  repository.use(store.front->begin());
+  const auto opened = repository.open();  // The Replica repairs a corrupt log.
+  std::string why = repository.catching_up();
+  if (opened && repository.head() == 0 && has_served(config)) {
+    why = "its store was deleted, and it started with an empty one";
+  }
+  if (store.lmdb->copied()) why = "its data file is a copy of the one that it last used";
+  if (config.accept_restored && !why.empty()) {
+    log.write(Level::kWarning, "serving because of --accept-restored, although " + why);
+    why.clear();
+  }
+  if (why == repository.catching_up()) {
+    store.front->abort();
+  } else {
+    repository.set_catching_up(why);
+    if (const auto marked = store.front->commit(); !marked) {
+      return crdt::Error("cannot mark the store in " + config.data_dir +
+                         " as a copy: " + marked.error().message);
+    }
+  }
+  if (!why.empty()) {
+    log.write(Level::kWarning,
+              "this peer is not ready until it has caught up with another peer, because " + why +
+                  "; if no other copy exists, start it once with --accept-restored");
+  }
+  return store.lmdb->copied() ? store.lmdb->adopt_file() : crdt::Result<void>();
+}
+
+void mark_as_served(const Config& config, Log& log) {
+  if (config.membership_file.empty() || has_served(config)) return;
+  const auto written = write_new_file(
+      served_marker(config),
+      "This peer has had a store. If its store is empty, it must catch up before it serves.\n");
+  if (!written) log.write(Level::kWarning, written.error().message);
+}
+
+}  // namespace node
