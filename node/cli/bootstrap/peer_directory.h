@@ -1,0 +1,28 @@
+// Prepares a peer's directory from the bootstrap file, before every start of the peer.
+//
+// A new directory is marked as one whose store was lost, because a container cannot tell a first
+// start from a lost volume. The peer is therefore not ready until it has synced with a peer that
+// is ready or, at the cluster's first start, with all initial peers.
+#pragma once
+
+#include <string>
+
+#include "crdt/base/result.h"
+#include "node/cli/bootstrap/cluster_keys.h"
+
+namespace node::cli {
+
+// Returns config.json for `peer`. `settings` is a JSON merge patch (RFC 7386), or empty. It may not
+// change the keys that make up the peer's identity. `muster serve` validates the rest.
+[[nodiscard]] crdt::Result<std::string> bootstrap_config(const ClusterKeys& keys,
+                                                         const PeerKeys& peer,
+                                                         const std::string& settings);
+
+// Creates the missing files in `dir` and replaces config.json. Returns whether the peer is new.
+// Changes nothing in a directory of another peer. An interrupted call can be repeated.
+[[nodiscard]] crdt::Result<bool> prepare_peer_directory(const std::string& dir,
+                                                        const ClusterKeys& keys,
+                                                        const PeerKeys& peer,
+                                                        const std::string& config);
+
+}  // namespace node::cli

@@ -1,0 +1,212 @@
+// `muster bootstrap` with real processes. Peer N has the loopback address 127.0.0.1N.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <array>
+#include <filesystem>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "tests/support/deployment.h"
+
+namespace tests {
+namespace {
+
+class Bootstrap : public testing::Test {
+ protected:
+  Bootstrap() {
+    node::write_new_file(path("signing-secret"), Deployment::kSigningSecret).value();
+    checked_output(init_command());
+  }
+
+  [[nodiscard]] std::string path(const std::string& name) const { return folder_.path() / name; }
+  static std::string name(int peer) { return "muster-" + std::to_string(peer); }
+  [[nodiscard]] std::string config(int peer) const { return path(name(peer)) + "/config.json"; }
+
+  [[nodiscard]] std::vector<std::string> init_command() const {
+    return {muster_binary(),
+            "bootstrap",
+            "init",
+            "--cluster",
+            "test",
+            "--file",
+            path("keys.json"),
+            "--operator-dir",
+            path("operator"),
+            "--address",
+            "127.0.0.1{number}:" + std::to_string(ports_[0])};
+  }
+
+  // Does what a container does at every start.
+  void start(int peer) {
+    const auto at = [&](int port) { return host(peer) + ":" + std::to_string(ports_.at(port)); };
+    const nlohmann::json settings{
+        {"peers", {{"listen", at(0)}}},
+        {"slack", {{"listen", at(1)}, {"signing_secret_file", path("signing-secret")}}},
+        {"admin", {{"listen", at(2)}}}};
+    checked_output({muster_binary(), "bootstrap", "peer", "--file", path("keys.json"), "--name",
+                    name(peer), "--dir", path(name(peer)), "--settings", settings.dump()});
+    processes_.at(peer) = node::cli::start_serving(muster_binary(), config(peer),
+                                                   path(name(peer) + ".log"), Process::kPatience)
+                              .value();
+  }
+  void kill(int peer) { processes_.at(peer).reset(); }
+  void lose_volume(int peer) {
+    kill(peer);
+    std::filesystem::remove_all(path(name(peer)));
+  }
+  [[nodiscard]] bool start_three() {
+    for (const int peer : {0, 1, 2}) start(peer);
+    return converges({0, 1, 2});
+  }
+
+  [[nodiscard]] std::string readiness(int peer) const {
+    node::HttpCall call;
+    call.method = "GET";
+    call.target = "/readyz";
+    return client(peer).call(call).value().body;
+  }
+  [[nodiscard]] bool becomes(int peer, const std::string& state) const {
+    return poll_until([&] { return readiness(peer) == state + "\n"; }, kPoll);
+  }
+
+  // Waits until the peers are ready, are linked to each other and hold the same state.
+  [[nodiscard]] bool converges(const std::vector<int>& peers) const {
+    const auto converged = [&] {
+      std::set<std::string> hashes;
+      for (const int peer : peers) {
+        const nlohmann::json now = status(peer);
+        if (now.at("ready") != true || links(now) != peers.size() - 1) return false;
+        hashes.insert(now.at("state_hash").get<std::string>());
+      }
+      return hashes.size() == 1;
+    };
+    return poll_until(converged, kPoll);
+  }
+  [[nodiscard]] bool links_once(int peer) const {
+    return poll_until([&] { return links(status(peer)) == 1; }, kPoll);
+  }
+
+  std::string command(int peer, const std::string& text) {
+    const node::cli::SlashCommand slash{.text = text, .trigger_id = node::cli::fresh_trigger_id()};
+    return client(peer).call(signed_call(slash, Deployment::kSigningSecret)).value().body;
+  }
+
+  // Runs `muster peers WORDS` at peer 0.
+  void operate(const std::vector<std::string>& words) const {
+    std::vector<std::string> line{muster_binary(), "peers"};
+    line.insert(line.end(), words.begin(), words.end());
+    line.insert(line.end(), {"--config", config(0), "--operator-key", operator_key()});
+    checked_output(line);
+  }
+  [[nodiscard]] std::string operator_key() const { return path("operator/operator.key"); }
+
+ private:
+  static constexpr std::chrono::milliseconds kPoll{20};
+
+  static std::string host(int peer) { return "127.0.0.1" + std::to_string(peer); }
+  [[nodiscard]] node::HttpClient client(int peer) const {
+    return {host(peer), ports_[1], Process::kPatience};
+  }
+  [[nodiscard]] nlohmann::json status(int peer) const {
+    auto admin = node::cli::AdminClient::open({.config = config(peer)}, Process::kPatience).value();
+    return admin.ask("GET", "/status").value();
+  }
+  static std::size_t links(const nlohmann::json& status) {
+    std::size_t count = 0;
+    for (const auto& other : status.at("peers")) count += other.at("state") == "linked" ? 1 : 0;
+    return count;
+  }
+
+  TemporaryFolder folder_;
+  std::vector<std::uint16_t> ports_ = node::cli::free_loopback_ports(3).value();
+  std::array<std::optional<node::cli::ChildProcess>, 4> processes_;
+};
+
+TEST_F(Bootstrap, PeersStartInAnyOrderAndLaterNeedNoOtherPeer) {
+  start(2);
+  start(1);
+  ASSERT_TRUE(links_once(2));
+  EXPECT_EQ(readiness(2), "catching up\n");
+  start(0);
+  ASSERT_TRUE(converges({0, 1, 2}));
+  command(1, "add Replace the disk");
+
+  for (const int peer : {0, 1, 2}) kill(peer);
+  start(1);
+  ASSERT_TRUE(becomes(1, "ready"));
+  EXPECT_THAT(command(1, "list"), testing::HasSubstr("Replace the disk"));
+}
+
+TEST_F(Bootstrap, PeersThatLostTheirVolumesWaitForTheLastCopy) {
+  ASSERT_TRUE(start_three());
+  command(0, "add Replace the disk");
+  ASSERT_TRUE(converges({0, 1, 2}));
+  kill(2);
+  for (const int peer : {0, 1}) lose_volume(peer);
+  for (const int peer : {0, 1}) start(peer);
+  ASSERT_TRUE(links_once(0));
+  command(0, "add Refused while empty");
+  EXPECT_EQ(readiness(0), "catching up\n");
+  EXPECT_EQ(readiness(1), "catching up\n");
+
+  start(2);
+  ASSERT_TRUE(becomes(0, "ready"));
+  const std::string list = command(0, "list");
+  EXPECT_THAT(list, testing::HasSubstr("Replace the disk"));
+  EXPECT_THAT(list, testing::Not(testing::HasSubstr("Refused while empty")));
+}
+
+TEST_F(Bootstrap, AnAddedPeerCanBeDrainedRemovedAndBroughtBack) {
+  ASSERT_TRUE(start_three());
+  command(0, "add Replace the disk");
+  start(3);
+  ASSERT_TRUE(converges({0, 1, 2, 3}));
+  EXPECT_THAT(command(3, "list"), testing::HasSubstr("Replace the disk"));
+
+  // Neither a drain nor a removal is undone by a new volume.
+  operate({"drain", "muster-3"});
+  ASSERT_TRUE(becomes(3, "draining"));
+  lose_volume(3);
+  start(3);
+  ASSERT_TRUE(becomes(3, "draining"));
+  lose_volume(3);
+  operate({"remove", "muster-3", "--force"});
+  ASSERT_TRUE(converges({0, 1, 2}));
+  start(3);
+  ASSERT_TRUE(becomes(3, "removed"));
+
+  lose_volume(3);
+  checked_output({muster_binary(), "bootstrap", "rekey", "muster-3", "--file", path("keys.json"),
+                  "--operator-key", operator_key()});
+  start(3);
+  ASSERT_TRUE(converges({0, 1, 2, 3}));
+}
+
+TEST_F(Bootstrap, InitNeverReplacesTheFile) {
+  const std::string before = node::read_text_file(path("keys.json")).value().text;
+  std::vector<std::string> again = init_command();
+  Process refused(again);
+  EXPECT_EQ(refused.finish(), 2);
+  EXPECT_THAT(refused.output(), testing::HasSubstr("already exists"));
+  again.emplace_back("--if-missing");
+  checked_output(again);
+  const node::TextFile after = node::read_text_file(path("keys.json")).value();
+  EXPECT_EQ(after.text, before);
+  EXPECT_FALSE(after.world_readable);
+}
+
+TEST_F(Bootstrap, AnUnknownNameIsRefusedWithTheValidNames) {
+  Process refused({muster_binary(), "bootstrap", "peer", "--file", path("keys.json"), "--name",
+                   name(9), "--dir", path(name(9))});
+  EXPECT_EQ(refused.finish(), 2);
+  EXPECT_THAT(refused.output(),
+              testing::HasSubstr("no peer named muster-9; its peers are muster-0"));
+  EXPECT_FALSE(std::filesystem::exists(path(name(9))));
+}
+
+}  // namespace
+}  // namespace tests
