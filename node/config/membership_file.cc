@@ -28,7 +28,7 @@ crdt::Result<void> read_line(const std::string& kind, const std::string& hex,
 }  // namespace
 
 std::string membership_text(const Membership& membership) {
-  std::string text = "# Who may say who belongs to this cluster, and what is known of it so far.\n";
+  std::string text = "# The operators' public keys and this peer's initial roster.\n";
   for (const gossip::VerifyKey& key : membership.operators) {
     text += "operator " + gossip::to_hex(key) + "\n";
   }
@@ -53,7 +53,7 @@ crdt::Result<Membership> read_membership(std::string_view text, const std::strin
                                     : read_line(kind, hex, cluster, membership);
     if (!read) return crdt::Error("line " + std::to_string(number) + ": " + read.error().message);
   }
-  if (membership.operators.empty()) return crdt::Error("it names no operator");
+  if (membership.operators.empty()) return crdt::Error("the file lists no operator");
   return membership;
 }
 

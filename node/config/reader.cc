@@ -58,7 +58,7 @@ crdt::Result<void> parse_json_file(std::string_view text, const std::string& pat
   try {
     json = nlohmann::json::parse(text, watch_keys);
     if (!twice.empty()) {
-      return crdt::Error(path + ": the key \"" + escape_control(twice) + "\" is there twice");
+      return crdt::Error(path + ": the key \"" + escape_control(twice) + "\" appears twice");
     }
     if (!json.is_object()) return crdt::Error(path + ": expected an object, {...}");
     return {};
@@ -218,7 +218,7 @@ void ConfigReader::refuse_unknown() {
     std::string known;
     for (const std::string& name : asked_) known += (known.empty() ? "" : ", ") + name;
     fail(key, "there is no such setting; " +
-                  (nearest.empty() ? "known here: " + known : "did you mean \"" + nearest + "\"?"));
+                  (nearest.empty() ? "valid keys: " + known : "did you mean \"" + nearest + "\"?"));
   }
 }
 

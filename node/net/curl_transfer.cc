@@ -15,7 +15,7 @@ namespace {
 
 using Failure = WebFailure::Kind;
 
-constexpr const char* kHeadersTooLong = "the server sent headers without an end";
+constexpr const char* kHeadersTooLong = "the response headers are too long";
 
 std::string lower_case(std::string_view text) {
   std::string out(text);
@@ -219,7 +219,7 @@ WebFailure CurlTransfer::failure_after_send(CURLcode code) const {
     default:
       return {Failure::kBadResponse, answer_.status == 0
                                          ? "the server closed the connection without an answer"
-                                         : "the response broke off"};
+                                         : "the response was truncated"};
   }
 }
 

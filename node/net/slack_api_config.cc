@@ -38,7 +38,7 @@ crdt::Result<ApiUrl> parse_api_url(std::string_view text) {
   const auto refuse = [&](const std::string& why) {
     return crdt::Error("\"" + std::string(text) + "\" " + why);
   };
-  if (!fits_a_line(text)) return refuse("holds what no address does");
+  if (!fits_a_line(text)) return refuse("contains characters that are not allowed in a URL");
   ApiUrl url;
   std::string_view rest = text;
   constexpr std::string_view kSafe = "https://";
@@ -53,11 +53,11 @@ crdt::Result<ApiUrl> parse_api_url(std::string_view text) {
   const bool has_port = place.rfind(':') != std::string::npos && !place.ends_with(']');
   if (!has_port) place += url.tls ? ":443" : ":80";
   auto parsed = parse_host_port(place);
-  if (!parsed) return refuse("names no host: " + parsed.error().message);
+  if (!parsed) return refuse("has an invalid host: " + parsed.error().message);
   url.host = std::move(parsed->host);
   url.port = parsed->port;
   if (!url.tls && !is_this_machine(url.host)) {
-    return refuse("would show the token on the way; write https://");
+    return refuse("would send the token unencrypted; use https://");
   }
   return url;
 }
@@ -67,7 +67,7 @@ crdt::Result<void> check_token(std::string_view token) {
   const bool bot = token.starts_with("xoxb-") || token.starts_with("xoxe.xoxb-");
   if (bot && fits_a_line(token)) return {};
   return crdt::Error(
-      std::string("expected a bot token of Slack's on one line, as in xoxb-...") +
+      std::string("expected a Slack bot token on one line, as in xoxb-...") +
       (token.starts_with("xapp-") ? "; an app-level token belongs in slack.app_token_file" : ""));
 }
 

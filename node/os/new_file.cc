@@ -77,7 +77,7 @@ crdt::Error NewFile::failed(const char* doing) const {
   const int code = errno;
   std::string what = std::string("cannot ") + doing + " " + path_ + ": " + std::strerror(code);
   if (is_disk_full(code)) {
-    what += "; nothing is left of it, free some space or choose another place";
+    what += "; the partial file was removed. Free some space or choose another path";
   }
   return crdt::Error(what);
 }
@@ -88,11 +88,11 @@ crdt::Result<void> NewFile::open(const std::string& path) {
   {
     const RightsAt rights(path);
     if (is_taken(path)) {
-      return crdt::Error(path + " is there already; it stays as it is. Choose another name");
+      return crdt::Error(path + " already exists; choose another name");
     }
     if (const int code = clear(unfinished_)) {
       errno = code;
-      return failed("replace what an earlier attempt left of");
+      return failed("replace the unfinished copy of");
     }
     descriptor_ = ::open(unfinished_.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (descriptor_ < 0) return failed("make");

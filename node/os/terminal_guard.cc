@@ -24,8 +24,8 @@ void forbid_typing() {
   if (error == 0) error = ::seccomp_load(rules.get());
   if (error == 0) return;
   throw std::system_error(-error, std::generic_category(),
-                          "cannot keep what lies in this folder from typing into root's terminal; "
-                          "run this as its owner");
+                          "cannot protect root's terminal from the owner of this directory; "
+                          "run this command as that user");
 }
 
 }  // namespace node

@@ -7,6 +7,7 @@
 
 #include "node/admin/streams.h"
 #include "node/config/local_access.h"
+#include "node/config/secret_record.h"
 #include "node/core/version.h"
 #include "node/os/clock.h"
 #include "node/os/entropy.h"
@@ -72,6 +73,10 @@ boost::system::result<std::unique_ptr<Server>, StartFailure> Server::open(const 
   server->driver_ = std::make_unique<Driver>(*server->store_.front, performer,
                                              server->replica_config(config), seed, read_clock());
   server->driver_->time_events_with([] { return read_clock().steady; });
+  if (const auto saved = record_cluster_secret(config.data_dir, config.replica.gossip); !saved) {
+    log.write(Level::kWarning,
+              "cannot record the cluster secret's fingerprint: " + saved.error().message);
+  }
   if (!server->driver_->read_only()) mark_as_served(config, log);
   return server;
 }

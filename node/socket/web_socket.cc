@@ -109,7 +109,7 @@ class BeastWebSocket final : public WebSocket, public std::enable_shared_from_th
   void send(std::string message) override {
     if (closing_) return;
     queued_bytes_ += message.size();
-    if (queued_bytes_ > options_.queued_bytes_max) return abort("the other side does not read");
+    if (queued_bytes_ > options_.queued_bytes_max) return abort("the server stopped reading");
     queue_.push_back(std::move(message));
     write_next();
   }

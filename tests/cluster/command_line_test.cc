@@ -41,7 +41,7 @@ TEST(CommandLine, AWrongLineNamesTheCommandWhoseHelpItNeeds) {
              "127.0.0.1:7100"},
             "at one port, 7100: choose others\n"},
            {{"backup", "--rate", "-1", "--to", "x"}, "--rate: Value -1 not in range 0 to"},
-           {{"onboard", "users.json"}, "--address is required; see muster onboard --help"},
+           {{"onboard", "users.json"}, "--config or MUSTER_CONFIG; see muster onboard --help"},
            {{"onboard", "-", "--team", "acme"}, "--team: \"acme\" is not a Slack id"},
            {{"personas", "remove", "U1", "", "--data", "x"}, "the emoji is empty"},
            {{"serve"}, "see muster serve --help\n"},
@@ -57,23 +57,37 @@ TEST(CommandLine, AWrongLineNamesTheCommandWhoseHelpItNeeds) {
   }
 }
 
-TEST(CommandLine, HelpFitsAHundredColumns) {
-  for (const char* command :
-       {"admins",  "backup", "bench",    "config",  "demo",   "doctor", "events",
-        "export",  "forget", "import",   "init",    "invite", "join",   "manifest",
-        "onboard", "peers",  "personas", "restore", "serve",  "slack",  "status"}) {
-    const Outcome said = say({command, "--help"});
-    EXPECT_EQ(said.code, 0);
-    std::istringstream lines(said.text);
-    for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 100U) << line;
+// Checks the help of `command` and of every subcommand below it.
+void check_help_of(const std::vector<std::string>& command) {
+  const auto with = [](std::vector<std::string> words, const std::string& last) {
+    words.push_back(last);
+    return words;
+  };
+  SCOPED_TRACE(testing::PrintToString(command));
+  const Outcome help = say(with(command, "--help"));
+  EXPECT_EQ(help.code, 0);
+  std::istringstream lines(help.text);
+  for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 100U) << line;
+  EXPECT_THAT(help.text, testing::Not(testing::ContainsRegex("^[a-z]")));
+  if (help.text.find("SUBCOMMAND") == std::string::npos) return;
+
+  std::vector<std::string> query = with(command, "");
+  query.insert(query.begin(), "__complete");
+  std::istringstream offers(say(query).text);
+  int subcommands = 0;
+  for (std::string line; std::getline(offers, line); ++subcommands) {
+    check_help_of(with(command, line.substr(0, line.find('\t'))));
   }
+  EXPECT_GT(subcommands, 0);
 }
+
+TEST(CommandLine, AllHelpStartsWithASentenceAndFitsAHundredColumns) { check_help_of({}); }
 
 TEST(CommandLine, AFullDiskBehindStandardOutputIsAFailure) {
   Process shell({"/bin/sh", "-c", tests::muster_binary() + " --version >/dev/full"});
   shell.end_input();
   EXPECT_EQ(shell.finish(), 1);
-  EXPECT_THAT(shell.output(), HasSubstr("standard output takes no more"));
+  EXPECT_THAT(shell.output(), HasSubstr("cannot write to standard output"));
 }
 
 }  // namespace

@@ -23,7 +23,7 @@ struct RequestsOptions {
 
 crdt::Result<void> check(const BenchRequestsOptions& options) {
   if (options.target.empty()) {
-    if (!options.secret_file.empty()) return crdt::Error("--secret-file belongs to --target");
+    if (!options.secret_file.empty()) return crdt::Error("--secret-file requires --target");
     const std::uint64_t apart = options.channels * options.tasks;
     if (apart < Workload::kTurnsApart * options.connections) {
       return crdt::Error("--channels times --tasks must be at least " +
@@ -56,17 +56,16 @@ int run(RequestsOptions& options) {
   return good ? kDone : kFailed;
 }
 
-constexpr const char* kRequestsFooter = R"(What it does
-  Starts `muster serve` (or three, linked) with the configuration that ships, in a folder of its
-  own; fills the channels; then sends signed slash commands to one peer over kept connections.
-  Each is a durable change of its own: of 17 commands in a channel of 16 tasks, 14 set a status,
-  one rewrites a text, one assigns or takes off a person, one adds a task (in channels of their
-  own, so that none outgrows 16). That each was a change is checked with the peer's own counters.
-  Requests are signed before the clock starts. CPU is that of the server processes alone.
-  Beside it stand what a bare LMDB loop does with the very same rows and batch, and the disk's own
-  fdatasync rate: machines differ, ratios hardly. The run of the median CPU time is shown.
-  With --rate requests fall due at that rate whatever the server does, and latency counts from
-  then. --target drives any server with "add" commands; --pid tells whose CPU time to read.
+constexpr const char* kRequestsFooter = R"(Method
+  The benchmark starts one or three peers with the default configuration, fills the channels, and
+  sends signed slash commands to one peer over persistent connections. Every command is a durable
+  change, which the peer's counters must confirm. With 16 tasks per channel, 14 of every 17
+  commands set a status, one edits a text, one changes an assignee, and one adds a task in a
+  separate channel. Requests are signed in advance, and only the servers' CPU time counts.
+  The run with the median CPU time is shown, with two baselines for comparing machines: LMDB alone
+  with the same rows and batch size, and the disk's fdatasync rate.
+  With --rate, latency counts from the time at which each request was due.
+  With --target, the benchmark sends "add" commands to any server.
 
 Examples
   muster bench requests --sweep
@@ -75,35 +74,42 @@ Examples
   muster bench requests --target http://127.0.0.1:3001/slack/events --secret-file secret \
       --command /incident --rate 2000 --pid 4711 --pid 4712
 
-Exit code: 0 every request was a durable change, 1 one was not or the benchmark failed, 2 usage.)";
+The exit code is 1 if the benchmark fails or a request does not cause a durable change.)";
 
 void add_requests(CLI::App& bench, Action& action) {
   auto options = std::make_shared<RequestsOptions>();
   BenchRequestsOptions& to = options->bench;
-  CLI::App* command =
-      bench.add_subcommand("requests", "server CPU, rate and latency of durable slash commands");
-  command->add_flag("--json", options->json, "print JSON");
-  command->add_option("--seconds", to.seconds, "length of a measured run; default: 10")
+  CLI::App* command = bench.add_subcommand(
+      "requests", "Measure the server CPU, rate and latency of slash commands");
+  command->add_flag("--json", options->json, "Print JSON");
+  command->add_option("--seconds", to.seconds, "The length of each run (default: 10)")
       ->check(CLI::Range(0.1, 200.0));  // Signatures last 300 s, the warm-up's included.
-  command->add_option("--runs", to.runs, "how many; the median one is shown; default: 3")
+  command
+      ->add_option("--runs", to.runs,
+                   "The number of runs, of which the median is shown (default: 3)")
       ->check(CLI::Range(1, 99));
-  command->add_option("--connections", to.connections, "kept connections; default: 64")
+  command
+      ->add_option("--connections", to.connections,
+                   "The number of persistent connections (default: 64)")
       ->check(CLI::Range(std::size_t{1}, LoadGenerator::kConnectionsMax));
-  command->add_option("--peers", to.peers, "1, or 3 that are linked; default: 1")
+  command->add_option("--peers", to.peers, "The number of peers, 1 (default) or 3")
       ->check(CLI::IsMember({1, 2, 3}));
-  command->add_option("--channels", to.channels, "default: 200")->check(CLI::Range(1, 100'000));
-  command->add_option("--tasks", to.tasks, "in each channel; default: 16")
+  command->add_option("--channels", to.channels, "The number of channels (default: 200)")
+      ->check(CLI::Range(1, 100'000));
+  command->add_option("--tasks", to.tasks, "The number of tasks in each channel (default: 16)")
       ->check(CLI::Range(static_cast<int>(Workload::kTasksMin), 1'000));
-  command->add_option("--rate", to.rate, "open loop: this many requests a second")
+  command->add_option("--rate", to.rate, "Send this many requests per second, in an open loop")
       ->check(CLI::Range(0.1, 1e6));
-  command->add_flag("--sweep", options->sweep, "also with 8 connections and with 1");
-  command->add_flag("!--no-anchors", to.anchors, "without the bare LMDB and the disk beside it");
-  command->add_option("--dir", to.dir, "where the folders of the runs are made; default: /tmp");
-  command->add_flag("--keep", to.keep, "leave those folders there");
-  command->add_option("--target", to.target, "URL of a server that runs already");
-  command->add_option("--secret-file", to.secret_file, "with --target: its signing secret");
-  command->add_option("--command", to.command, "with --target: the slash command; default: /ir");
-  command->add_option("--pid", to.pids, "with --target: a process of that server; repeatable");
+  command->add_flag("--sweep", options->sweep, "Repeat with 8 connections and with 1");
+  command->add_flag("!--no-anchors", to.anchors, "Skip the LMDB and disk baselines");
+  command->add_option("--dir", to.dir, "The directory for the peers' files (default: /tmp)");
+  command->add_flag("--keep", to.keep, "Keep the peers' files");
+  command->add_option("--target", to.target, "The URL of a running server to measure instead");
+  command->add_option("--secret-file", to.secret_file,
+                      "With --target: a file with the server's signing secret");
+  command->add_option("--command", to.command, "With --target: the slash command (default: /ir)");
+  command->add_option("--pid", to.pids,
+                      "With --target: a process whose CPU time counts. Can be repeated");
   command->footer(kRequestsFooter);
   command->callback([options, &action] { action = [options] { return run(*options); }; });
 }
@@ -122,37 +128,32 @@ int run(const ReplicationOptions& options) {
   return whole ? kDone : kFailed;
 }
 
-constexpr const char* kReplicationFooter = R"(What it does
-  Starts so many `muster serve` as a cluster with an operator, in folders of their own and, where
-  the kernel allows it, on a loopback of their own. One after another it measures:
-  writes     PUT /config/bench?wait=all at one peer, 100 ms apart: from the request to the answer
-             that every peer has the change durably; each figure is of the slowest peer of a write
-  copies     20 writes of 8 KiB: sealed octets that left all peers, in values for each other peer
-  idle       loopback counters (TCP and IP headers included) and the peers' own, half a minute
-             after all is told
-  kill -9    of one peer: until the last of the others has logged that it is dead
-  removal    of one peer by the operator: until the last of the others has logged that it closed
-             its link
-  Nothing asks the peers while they are measured. serf, where it is there, gets as many agents and
-  the same tasks: user events of 200 octets and kill -9, each agent watched over its RPC stream.
-  With --channels two more peers: one filled with that many channels of 12 tasks, 3.3 KB each, is
-  killed and restarted, then fills an empty one three times under 200 commands a second, each on a
-  core of its own, then both compare what they hold, with cursors and without, in sync and with
-  100 channels differing. That takes minutes: once a run has lasted for some seconds, standard
-  error says how far it is.
+constexpr const char* kReplicationFooter = R"(Method
+  The benchmark starts a roster cluster, in its own network namespace if the kernel allows it.
+  It does not poll the peers while it measures these steps:
+  writes     PUT /config/bench?wait=all on one peer every 100 ms, until the slowest peer has it
+  copies     The encrypted bytes sent for 20 writes of 8 KiB, as copies per receiving peer
+  idle       Loopback traffic with TCP and IP headers, starting 30 s after the last change
+  kill -9    The time until every other peer has logged that the killed peer is dead
+  removal    The time until every other peer has closed its link to a removed peer
+  If serf is installed, as many serf agents get 200-byte user events and a kill -9.
+  With --channels, a peer with that many channels (12 tasks, 3.3 KB each) is killed and restarted.
+  It then fills an empty peer three times under 200 commands per second, each peer on its own core.
+  Finally, the two reconcile with and without cursors, both in sync and with 100 channels
+  differing. This takes minutes, and progress goes to standard error.
 
 JSON
   peers, private_network (false: others share the loopback, and wire figures are null)
   fdatasync_per_second                       the disk before the run
-  slowest_sync_ms, other_cpu_percent         while writes were measured: of one page on that disk;
-                                             the machine besides, in %
+  slowest_sync_ms, other_cpu_percent         during the writes: the slowest sync of one page, and
+                                             the CPU use of other processes
   start_s, rss_anon_mib                      all started and linked; a peer's anonymous memory
   write    {writes, missed, p50_ms, p90_ms, max_ms, limit_p50_ms, limit_max_ms}
   copies   {writes, value_octets, per_node_and_update, limit}
   idle     {seconds, wire_octets_per_second, packets_per_second, sealed_octets_per_second,
            cpu_percent, limit_octets_per_second}, each of one peer; null with --idle-seconds 0
   crash    {first_s, all_s, unseen, limit_s}; unseen counts peers that did not notice
-  false_deaths                               of peers that ran, said by any peer in the whole run
+  false_deaths                               reports that a running peer was dead
   revoke   {closed_everywhere_s, open, limit_s}
   serf     {path, write, crash, idle} as above, write.node_p50_ms over single nodes; {absent: why};
            null with --no-serf
@@ -161,43 +162,44 @@ JSON
            cursor_same_octets, cursor_differ_octets, bare_same_octets, bare_differ_octets,
            differing_octets, bare_differing_octets, limit_*,
            other_disk: {fill_s, live_p99_alone_ms, live_p99_during_ms, in_memory} or null};
-           octets are sealed, both ways, from the start of two peers until they are equal, the least
-           of three times;
-           empty_octets is that of two empty ones, differing_octets what the changes alone take,
-           and bare_differing_octets those of the second time
+           *_octets counts encrypted bytes in both directions until two peers converge (the least
+           of three runs); empty_octets is the cost for two empty peers; differing_octets and
+           bare_differing_octets are the sizes of the changes alone, with and without a cursor
 
 Examples
   muster bench replication --peers 32
   muster bench replication --peers 3 --channels 100000 --json
 
-Exit code: 0 all was seen by all, 1 something was not or the benchmark failed, 2 usage.)";
+The exit code is 1 if the benchmark fails, or a peer misses an event or reports a false death.)";
 
 void add_replication(CLI::App& bench, Action& action) {
   auto options = std::make_shared<ReplicationOptions>();
   BenchReplicationOptions& to = options->bench;
   CLI::App* command = bench.add_subcommand(
-      "replication", "how soon peers know of writes, crashes and removals, and what that takes");
-  command->add_flag("--json", options->json, "print JSON");
-  command->add_option("--peers", to.peers, "real processes on this machine; default: 3")
+      "replication", "Measure how quickly writes, crashes and removals reach all peers");
+  command->add_flag("--json", options->json, "Print JSON");
+  command->add_option("--peers", to.peers, "The number of local peers (default: 3)")
       ->check(CLI::Range(std::uint64_t{2}, std::uint64_t{100}));
-  command->add_option("--writes", to.writes, "measured, one after another; default: 100")
+  command->add_option("--writes", to.writes, "The number of sequential writes (default: 100)")
       ->check(CLI::Range(1, 100'000));
-  command->add_option("--idle-seconds", to.idle_seconds, "0 leaves that out; default: 20")
+  command
+      ->add_option("--idle-seconds", to.idle_seconds,
+                   "How long to measure idle traffic, or 0 to skip it (default: 20)")
       ->check(CLI::Range(0.0, 3'600.0));
   command
       ->add_option("--channels", to.channels,
-                   "also restart, fill and compare peers that hold so many; default: 0, left out")
+                   "Also restart, fill and compare peers that store this many channels")
       ->check(CLI::Range(std::uint64_t{0}, std::uint64_t{1'000'000}));
-  command->add_option("--serf", to.serf, "the serf program; default: the one on PATH")
+  command->add_option("--serf", to.serf, "The path of serf (default: found on PATH)")
       ->check(CLI::ExistingFile);
-  command->add_flag("!--no-serf", to.beside_serf, "without serf beside it");
+  command->add_flag("!--no-serf", to.beside_serf, "Skip the comparison with serf");
   command
       ->add_option("--other-disk", to.other_disk,
-                   "a folder there: new peers are also filled without sharing a disk")
+                   "Also fill a new peer in this directory, which is on another disk")
       ->check(CLI::ExistingDirectory)
       ->needs("--channels");
-  command->add_option("--dir", to.dir, "where the folders of the run are made; default: /tmp");
-  command->add_flag("--keep", to.keep, "leave those folders there");
+  command->add_option("--dir", to.dir, "The directory for the peers' files (default: /tmp)");
+  command->add_flag("--keep", to.keep, "Keep the peers' files");
   command->footer(kReplicationFooter);
   command->callback([options, &action] { action = [options] { return run(*options); }; });
 }
@@ -205,7 +207,7 @@ void add_replication(CLI::App& bench, Action& action) {
 }  // namespace
 
 void add_bench(CLI::App& app, Action& action) {
-  CLI::App* bench = app.add_subcommand("bench", "measure this machine with Muster on it");
+  CLI::App* bench = app.add_subcommand("bench", "Measure Muster's performance on this machine");
   bench->require_subcommand(1);
   bench->footer("Example:\n  muster bench requests --sweep");
   add_requests(*bench, action);

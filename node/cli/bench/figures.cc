@@ -77,7 +77,7 @@ void add_anchors(Table& table, const BenchFigures& figures) {
                 (full_load ? ", goal >= 5: " + verdict(factor >= kSingleFactorMin) : ""));
   table.row("fdatasync of 4 KiB", format("%.0f /s", anchors.fdatasync_per_second));
   table.row("a write has", format("%.1f rows", anchors.rows_per_write),
-            format("%.0f octets of keys and values", anchors.bytes_per_write));
+            format("%.0f bytes of keys and values", anchors.bytes_per_write));
 }
 
 }  // namespace

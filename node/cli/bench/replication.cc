@@ -173,7 +173,7 @@ crdt::Result<void> Run::write() {
   spread.max_ms = latencies.summary().max_ms;
   const auto busy_after = busy_time();
   const auto own_after = cpu_time_of(cluster_->processes());
-  if (!own || !own_after) return crdt::Error("a peer ended under the writes");
+  if (!own || !own_after) return crdt::Error("a peer exited during the writes");
   if (busy && busy_after) {
     const Seconds others = Seconds(*busy_after - *busy) - Seconds(*own_after - *own);
     figures_.other_cpu_percent = std::max(0.0, 100 * others.count() / seconds.count());
@@ -228,7 +228,7 @@ crdt::Result<void> Run::idle() {
   const auto wire_after = loopback_count();
   const auto cpu_after = cpu_time_of(cluster_->processes());
   const auto sealed_after = sealed_octets();
-  if (!cpu || !cpu_after) return crdt::Error("a peer ended while idle");
+  if (!cpu || !cpu_after) return crdt::Error("a peer exited while idle");
   if (!sealed_after) return sealed_after.error();
   const double nodes = static_cast<double>(options_.peers);
   const auto a_node = [&](std::uint64_t before, std::uint64_t after) {

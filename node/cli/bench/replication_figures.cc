@@ -260,9 +260,9 @@ std::string to_table(const ReplicationFigures& figures) {
   add_crash(table, figures);
   if (figures.idle) add_idle(table, *figures.idle);
   table.row("copies, a node and update", format("%.3f", figures.copies.copies),
-            held(figures.copies.copies, kCopiesMax, "%.1f") + "; sealed octets of " +
+            held(figures.copies.copies, kCopiesMax, "%.1f") + "; encrypted bytes of " +
                 std::to_string(figures.copies.writes) + " writes of " +
-                std::to_string(figures.copies.value_octets) + " octets, all overhead included");
+                std::to_string(figures.copies.value_octets) + " bytes, all overhead included");
   table.row("revoked peer cut off by all", format("%.3f s", figures.revoke.all_s),
             figures.revoke.open > 0
                 ? std::to_string(figures.revoke.open) + " PEERS STILL HELD A LINK"

@@ -15,7 +15,7 @@
 #include "node/cli/bench/load/system.h"
 #include "node/cli/bench/raw_store.h"
 #include "node/cli/harness/demo_cluster.h"
-#include "node/os/text_file.h"
+#include "node/os/named_file.h"
 #include "slack/inbound/request.h"
 
 namespace node::cli {
@@ -46,13 +46,13 @@ crdt::Result<Measured> measure(LoadGenerator& generator, const SignedRequests& r
   Measured measured;
   measured.load = generator.run(requests, plan);
   const auto server_ended = cpu_time_of(servers);
-  if (!server_ended) return crdt::Error("a server ended under the load");
+  if (!server_ended) return crdt::Error("a server exited under load");
   const auto own_ended = cpu_time_of(::getpid());
   const auto busy_ended = busy_time();
   const auto server = *server_ended - *server_began;
   if (!servers.empty()) measured.server_cpu = server;
   if (!own_began || !own_ended || !busy_began || !busy_ended || measured.load.seconds <= 0) {
-    return crdt::Error("this machine does not tell what its processors did");
+    return crdt::Error("cannot read this machine's CPU statistics");
   }
   const auto percent = [&](std::chrono::duration<double> time) {
     return 100 * time.count() / measured.load.seconds;
@@ -225,12 +225,11 @@ crdt::Result<BenchFigures> run_own(const BenchRequestsOptions& options) {
 crdt::Result<BenchFigures> run_target(const BenchRequestsOptions& options) {
   const auto url = parse_url(options.target);
   if (!url) return url.error();
-  const auto secret = read_text_file(options.secret_file);
+  const auto secret = read_first_line(options.secret_file);
   if (!secret) return secret.error();
   const SignedRequests::Destination destination{
       url->host + ":" + std::to_string(url->port),
-      url->target == "/" ? std::string(slack::kCommandsPath) : url->target,
-      std::string(without_padding(secret->text))};
+      url->target == "/" ? std::string(slack::kCommandsPath) : url->target, *secret};
   auto generator = LoadGenerator::connect(url->host, url->port, options.connections);
   if (!generator) return generator.error();
   const Workload workload(

@@ -219,7 +219,7 @@ SerfFigures bench_serf(const BenchSerfOptions& options) {
   figures.path = options.program.empty() ? find_on_path("serf") : options.program;
   if (figures.path.empty()) {
     figures.absent =
-        "not on PATH, so nothing stands beside Muster's figures; apt-get install serf, or name it "
+        "not on PATH; install it with apt-get install serf, or give its path "
         "with --serf";
     return figures;
   }

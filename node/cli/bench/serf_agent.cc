@@ -47,7 +47,7 @@ SerfAgent::~SerfAgent() {
 }
 
 crdt::Error SerfAgent::failed(const std::string& what) const {
-  return crdt::Error("serf agent " + options_.name + " " + what + "; what it said is in " +
+  return crdt::Error("serf agent " + options_.name + " " + what + "; its output is in " +
                      options_.output.string());
 }
 

@@ -68,10 +68,11 @@ StreamAttempt attempt_stream(AdminClient& client, StreamRequest& request) {
   } else if (answer->status == 200) {
     attempt.error = client.address() + " ended the stream";
   } else {
-    attempt.error = client.address() + ": " +
-                    (answer->status == 404 ? "no streams here; is it the admin address of a peer "
-                                             "of release 0.2.0 or later?"
-                                           : refusal_in(*answer).message);
+    attempt.error =
+        client.address() + ": " +
+        (answer->status == 404
+             ? "streams need the admin address of a peer that runs release 0.2.0 or later"
+             : refusal_in(*answer).message);
     attempt.denied = answer->status / 100 == 4;
     if (answer->status == 400) attempt.exit_code = kUnusable;
   }
@@ -102,7 +103,7 @@ void add_stream_options(CLI::App& command, StreamOptions& options) {
   };
   command
       .add_option_function<std::vector<std::string>>(
-          "--address", take, "an admin address, host:port; repeat it to fail over")
+          "--address", take, "The admin address of a peer, as host:port. Repeat it to fail over")
       ->allow_extra_args(false);
 }
 

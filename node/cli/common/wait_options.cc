@@ -24,16 +24,16 @@ void print_names(std::ostream& to, const char* words, const nlohmann::json& name
 }  // namespace
 
 void add_wait_options(CLI::App& command, WaitOptions& options) {
-  command.add_option("--wait", options.wait,
-                     "until so many peers have it durably: local, N or all; default local");
+  command.add_option(
+      "--wait", options.wait,
+      "Wait until this many peers have stored the change: local (default), N or all");
   command.add_option("--timeout", options.timeout,
-                     "how long --wait waits: 500ms, 2s, 60s at most; default 2s");
+                     "The time limit for --wait, such as 500ms (default: 2s, at most 60s)");
 }
 
 const char* wait_help() {
-  return R"(Exit code 0: done, and on as many peers as --wait asks for. 1: it failed. 2: it cannot
-be tried. 3: done, but fewer have said in time that they have it; it reaches the others
-when they can be reached.
+  return R"(Exit code 3 means that the change was made, but fewer peers confirmed it in time than --wait
+requires. The other peers receive it when they are reachable.
 )";
 }
 
@@ -57,10 +57,9 @@ void print_wait(const nlohmann::json& wait, const WaitOptions& options, std::ost
 
 int wait_outcome(const nlohmann::json& wait, const WaitOptions& options) {
   if (wait.is_null() || wait.at("satisfied").get<bool>()) return kDone;
-  std::cerr << "muster: it is done, but within " << options.timeout
-            << " not as many peers as --wait " << options.wait
-            << " asks for have said that they have it; muster status says who "
-            << "is away\n";
+  std::cerr << "muster: the change was made, but fewer peers than --wait " << options.wait
+            << " requires confirmed it within " << options.timeout
+            << "; `muster status` shows which peers are unreachable\n";
   return kTooFew;
 }
 

@@ -39,13 +39,13 @@ class DemoFolder {
     std::error_code error;
     const auto base = std::filesystem::temp_directory_path(error);
     if (error) {
-      return crdt::Error("there is no folder for temporary files: " + error.message() +
-                         "; set TMPDIR, or name another place: --dir");
+      return crdt::Error("cannot find a directory for temporary files: " + error.message() +
+                         "; set TMPDIR or use --dir");
     }
     std::string path = (base / "muster-demo-XXXXXX").string();
     if (::mkdtemp(path.data()) == nullptr) {
-      return crdt::Error("cannot make a folder in " + base.string() + ": " + std::strerror(errno) +
-                         "; name another place: --dir");
+      return crdt::Error("cannot create a directory in " + base.string() + ": " +
+                         std::strerror(errno) + "; choose another with --dir");
     }
     return DemoFolder(path, !options.keep);
   }
@@ -72,8 +72,9 @@ class DemoFolder {
 void introduce(const DemoFolder& folder, DemoCluster& cluster) {
   std::cout << "Three peers, each a process with its own store. Their files are in "
             << folder.path().string()
-            << (folder.removed_at_end() ? ", which goes when the demo ends (--keep keeps it)"
-                                        : ", which stays")
+            << (folder.removed_at_end()
+                    ? ", which is deleted when the demo ends unless you pass --keep"
+                    : ", which is kept")
             << ".\n";
   for (int peer = 1; peer <= cluster.size(); ++peer) {
     std::cout << "  peer " << peer << "  process " << cluster.pid_of(peer)
@@ -82,8 +83,8 @@ void introduce(const DemoFolder& folder, DemoCluster& cluster) {
   }
   std::error_code ignored;
   const auto program = std::filesystem::read_symlink("/proc/self/exe", ignored);
-  std::cout << "Operators ask a peer from another terminal: " << program.string()
-            << " status --data " << (folder.path() / "peer-1" / "store").string() << "\n"
+  std::cout << "To inspect a peer from another terminal: " << program.string() << " status --data "
+            << (folder.path() / "peer-1" / "store").string() << "\n"
             << std::flush;
 }
 
@@ -195,13 +196,12 @@ int demo(const DemoOptions& options) {
 
 void add_demo(CLI::App& app, Action& action) {
   auto options = std::make_shared<DemoOptions>();
-  CLI::App* command = app.add_subcommand(
-      "demo", "three peers on this machine and a prompt that plays Slack; or a script on stdin");
+  CLI::App* command = app.add_subcommand("demo", "Run three local peers and a fake Slack");
   command->add_option("--dir", options->dir,
-                      "keep everything in this folder; used again, it goes on where it ended");
-  command->add_flag("--keep", options->keep, "do not remove the fresh folder at the end");
+                      "Store the demo's data in this directory, and resume from it next time");
+  command->add_flag("--keep", options->keep, "Keep the temporary directory when the demo ends");
   command->add_flag("--serve", options->serve,
-                    "after the end of the input, serve the browser page until interrupted");
+                    "Keep serving the browser page after the input ends");
   command->footer(
       "Examples:\n  muster demo\n  muster demo --serve < /dev/null\n  muster demo < "
       "tests/cluster/first_demo.txt\n\n" +

@@ -45,7 +45,7 @@ std::string quoted(std::string_view text) { return "\"" + std::string(text) + "\
 crdt::Result<int> parse_peer(std::string_view text, int peers) {
   const auto peer = crdt::number_in<int>(text);
   if (!peer || *peer < 1 || *peer > peers) {
-    return crdt::Error(quoted(text) + " is no peer; they are 1 to " + std::to_string(peers));
+    return crdt::Error(quoted(text) + " is not a peer; use 1 to " + std::to_string(peers));
   }
   return *peer;
 }
@@ -187,7 +187,7 @@ crdt::Result<DemoLine> parse_channel(std::string_view name) {
     return std::islower(c) || std::isdigit(c) || c == '-' || c == '_';
   });
   if (!fits || name.size() > kChannelNameMax) {
-    return crdt::Error(quoted(name) + " is no channel's name: those have small letters, digits, " +
+    return crdt::Error(quoted(name) + " is not a channel name; use lowercase letters, digits, " +
                        "- and _, " + std::to_string(kChannelNameMax) + " at most");
   }
   return DemoLine(ChannelLine{std::string(name)});
@@ -247,13 +247,13 @@ crdt::Result<DemoLine> parse_demo_line(std::string_view line, int peers) {
       (verb == "status" && (rest.starts_with(':') || rest == "clear"))) {
     return crdt::Error("say which peer gets it, as in 1> " + std::string(line));
   }
-  return crdt::Error(quoted(line) + " means nothing here; try 1> /ir list, or help");
+  return crdt::Error(quoted(line) + " is not a demo command; try 1> /ir list, or help");
 }
 
 std::string_view demo_help() {
   return R"(  1> /ir add disk full   send a slash command to peer 1, as Slack would
   @bob 2> /ir take 1     the same, typed by bob (there are ann, bob, dana and lee)
-  again 3                send the last request once more, unchanged, to peer 3: a retry
+  again 3                retry the last request on peer 3
   as bob                 bob types from now on
   2> press Undo          press a button by its label or value: in the last reply, or else in the
                          newest message that has it, in the channel or in your direct messages
@@ -271,24 +271,24 @@ std::string_view demo_help() {
   2> submit FIELD=VALUE  fill in the open modal, as in 2> submit emoji=:pizza: name=ann at lunch
   @bob 3> connect        bob allows Muster to change his profile; ann already has
 
-  cut 1 2                nothing passes between peers 1 and 2 any more
-  heal 1 2  |  heal      it does again; without numbers, everywhere
-  kill 2                 peer 2 dies as in a power cut (kill -9)
-  stop 2                 peer 2 stops in order
-  start 2                peer 2 comes back with what it had stored
-  status                 each peer, its links, its log, and whether all are equal
+  cut 1 2                block all traffic between peers 1 and 2
+  heal 1 2  |  heal      restore that link, or all links
+  kill 2                 kill peer 2 (kill -9)
+  stop 2                 stop peer 2 cleanly
+  start 2                restart peer 2 with its stored data
+  status                 show each peer's links and log, and whether all have converged
   slack down | slack up  Slack refuses connections, sends no events and takes no input; it recovers
   alert 1 [firing|resolved] [NAME]
                          Alertmanager notifies peer 1; by default, HighErrorRate is firing
 
-  wait                   until the peers that can reach each other are equal, 5 s at most
-  sleep 2                two seconds
-  expect TEXT            fails unless the last answer holds TEXT; expect-not TEXT the reverse.
+  wait                   wait up to 5 s for the connected peers to converge
+  sleep 2                wait two seconds
+  expect TEXT            fail unless the last output contains TEXT; expect-not does the reverse.
                          It waits up to a minute for a channel, DM, profile or modal to change
-  # anything             a remark; behind a command it takes two spaces before the #
-  help, quit             ctrl-C quits as well; no peer is left behind
+  # anything             a comment; after a command, put two spaces before the #
+  help, quit             Ctrl-C also quits and stops all peers
 
-In a script (standard input that is no terminal) every line waits first, as by wait, and the first
+If standard input is not a terminal, it is a script. Each line is preceded by a wait, and the first
 failure ends the demo with exit code 1.)";
 }
 

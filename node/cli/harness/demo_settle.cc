@@ -62,7 +62,7 @@ crdt::Result<void> DemoCluster::settle(const Pause& pause, std::chrono::millisec
     auto settled = settled_now();
     if (settled) return {};
     if (read_clock().steady >= deadline) {
-      return crdt::Error("the peers did not come to rest within " +
+      return crdt::Error("the peers did not converge within " +
                          std::to_string(patience.count() / 1000) +
                          " s: " + settled.error().message);
     }

@@ -21,7 +21,7 @@ crdt::Result<PeerStatus> parse_peer_status(std::string_view body) {
     }
     return status;
   } catch (const nlohmann::json::exception& error) {
-    return crdt::Error("the status is not what this muster expects: " + std::string(error.what()));
+    return crdt::Error("cannot parse the peer's status: " + std::string(error.what()));
   }
 }
 

@@ -29,7 +29,7 @@ crdt::Result<void> keep_identity(uid_t user, gid_t group) {
   users << map(user) << std::flush;
   std::ofstream groups("/proc/self/gid_map");
   groups << map(group) << std::flush;
-  if (!users || !groups) return crdt::Error("the kernel takes no identities for a user namespace");
+  if (!users || !groups) return crdt::Error("cannot map ids in a user namespace");
   return {};
 }
 
@@ -40,18 +40,18 @@ crdt::Result<void> enter_private_network() {
   const gid_t group = ::getegid();
   if (::unshare(CLONE_NEWNET) != 0) {
     if (::unshare(CLONE_NEWUSER | CLONE_NEWNET) != 0) {
-      return network_failed("the kernel gives this user no network namespace");
+      return network_failed("cannot create a network namespace");
     }
     if (const auto kept = keep_identity(user, group); !kept) return kept;
   }
   const int control = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-  if (control < 0) return network_failed("no socket for the new loopback");
+  if (control < 0) return network_failed("cannot open a socket in the new network namespace");
   ifreq request{};
   std::strcpy(request.ifr_name, "lo");
   request.ifr_flags = IFF_UP | IFF_RUNNING;
   const int result = ::ioctl(control, SIOCSIFFLAGS, &request);
   ::close(control);
-  if (result != 0) return network_failed("the new loopback does not come up");
+  if (result != 0) return network_failed("cannot bring up the new loopback interface");
   return {};
 }
 

@@ -48,7 +48,7 @@ crdt::Result<ChildProcess> start_serving(const std::filesystem::path& binary,
                                          const std::filesystem::path& output,
                                          std::chrono::milliseconds patience) {
   int ready[2];
-  if (::pipe2(ready, O_CLOEXEC) != 0) return crdt::Error("no pipe is left");
+  if (::pipe2(ready, O_CLOEXEC) != 0) return crdt::Error("cannot create a pipe");
   auto process = ChildProcess::start({binary.string(), "serve", "--config", config.string(),
                                       "--ready-fd", std::to_string(ready[1])},
                                      output, ready[1]);

@@ -114,9 +114,8 @@ struct IrCommand {
             const char* example, int (*run)(const IrOptions&, AdminClient&))
       : command(*ir.add_subcommand(name, description)) {
     add_peer_action(command, options, action, run);
-    command.add_flag("--json", options->json, "print JSON");
-    command.footer("Example:\n  muster ir " + name + ' ' + example +
-                   " --config /var/lib/muster/config.json");
+    command.add_flag("--json", options->json, "Print JSON");
+    command.footer("Example:\n  muster ir " + name + ' ' + example);
   }
 
   IrCommand& incident() {
@@ -127,7 +126,7 @@ struct IrCommand {
                  ? ""
                  : "expected an id such as T012AB/C034CD; see muster ir list";
     };
-    command.add_option("incident", options->incident, "the incident's id")
+    command.add_option("incident", options->incident, "The incident's id")
         ->required()
         ->check(check);
     return *this;
@@ -144,7 +143,7 @@ struct IrCommand {
   IrCommand& writes(const char* name, const char* description) {
     command.add_option(name, options->words, description)->required();
     command.add_option("--idempotency-key", options->idempotency_key,
-                       "makes it safe to repeat the command, also on another peer");
+                       "A key that makes it safe to repeat the command, even on another peer");
     return *this;
   }
 
@@ -155,38 +154,38 @@ struct IrCommand {
 }  // namespace
 
 void add_ir(CLI::App& app, Action& action) {
-  CLI::App& ir = *app.add_subcommand("ir", "list, declare and work on incidents without Slack");
+  CLI::App& ir = *app.add_subcommand("ir", "List, declare and work on incidents without Slack");
   ir.require_subcommand(1);
-  ir.footer("Example:\n  muster ir list --state open --config /var/lib/muster/config.json");
+  ir.footer("Example:\n  muster ir list --state open");
 
-  IrCommand list(ir, action, "list", "list and search incidents", "--state open", list_incidents);
-  list.command.add_option("words", list.options->words, "search for these words");
-  list.command.add_option("--limit", list.options->limit, "list at most this many (default 50)")
+  IrCommand list(ir, action, "list", "List and search incidents", "--state open", list_incidents);
+  list.command.add_option("words", list.options->words, "Search for these words");
+  list.command.add_option("--limit", list.options->limit, "List at most this many (default 50)")
       ->check(CLI::PositiveNumber);
-  list.field("state", "open, resolved, undeclared or all (the default)")
-      .field("severity", "only this severity")
-      .field("lead", "only those with this lead: a Slack user id, or me")
-      .field("since", "only those that started at this date or time, or later")
-      .field("until", "only those that started before this date or time");
+  list.field("state", "One of open, resolved, undeclared or all (the default)")
+      .field("severity", "Only this severity")
+      .field("lead", "Only those with this lead: a Slack user id, or me")
+      .field("since", "Only those that started at this date or time, or later")
+      .field("until", "Only those that started before this date or time");
 
-  IrCommand declare(ir, action, "declare", "declare an incident and print its id",
+  IrCommand declare(ir, action, "declare", "Declare an incident and print its id",
                     "'Checkout is down'", declare_from_cli);
-  declare.writes("title", "the title")
-      .field("severity", "a severity, such as 2")
-      .field("lead", "a Slack user id, or me")
-      .field("workspace", "the id of the workspace in which to create the channel");
-  declare.command.add_flag("--private", declare.options->is_private, "create a private channel");
+  declare.writes("title", "The title")
+      .field("severity", "A severity, such as 2")
+      .field("lead", "A Slack user id, or me")
+      .field("workspace", "The id of the workspace in which to create the channel");
+  declare.command.add_flag("--private", declare.options->is_private, "Create a private channel");
 
-  IrCommand(ir, action, "show", "show an incident and its tasks", "T012AB/C034CD", show_incident)
+  IrCommand(ir, action, "show", "Show an incident and its tasks", "T012AB/C034CD", show_incident)
       .incident()
-      .field("at", "show it as it was at this time, such as 2026-03-01T14:05:00Z");
-  IrCommand(ir, action, "run", "run what you would type after /ir", "T012AB/C034CD 'done 3'",
+      .field("at", "Show it as it was at this time, such as 2026-03-01T14:05:00Z");
+  IrCommand(ir, action, "run", "Run what you would type after /ir", "T012AB/C034CD 'done 3'",
             run_ir_command)
       .incident()
-      .writes("command", "the command, such as 'add check the disks'");
-  IrCommand(ir, action, "timeline", "print the timeline", "T012AB/C034CD", show_timeline)
+      .writes("command", "The command, such as 'add check the disks'");
+  IrCommand(ir, action, "timeline", "Print the timeline", "T012AB/C034CD", show_timeline)
       .incident();
-  IrCommand(ir, action, "postmortem", "print the postmortem as Markdown", "T012AB/C034CD",
+  IrCommand(ir, action, "postmortem", "Print the postmortem as Markdown", "T012AB/C034CD",
             export_postmortem)
       .incident();
 }

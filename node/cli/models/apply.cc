@@ -117,21 +117,20 @@ int run_apply(const ApplyOptions& options) {
 void add_apply(CLI::App& app, Action& action) {
   const auto options = std::make_shared<ApplyOptions>();
   CLI::App* command =
-      app.add_subcommand("apply", "store a file's read models and settings on every peer");
-  command->add_option("file", options->file, "a JSON file, or - for standard input")->required();
+      app.add_subcommand("apply", "Store a file's read models and settings on every peer");
+  command->add_option("file", options->file, "A JSON file, or - for standard input")->required();
   add_admin_options(*command, options->admin);
-  command->add_flag("--dry-run", options->dry_run, "show the changes and apply nothing");
+  command->add_flag("--dry-run", options->dry_run, "Show the changes and apply nothing");
   command->add_flag("--prune", options->prune,
-                    "delete the models or playbooks that the file's section does not list");
-  command->add_option("--message", options->message, "a note to record, such as a commit id");
-  command->add_flag("--json", options->json, "print the result as JSON");
+                    "Delete the models or playbooks that the file's section does not list");
+  command->add_option("--message", options->message, "A note to record, such as a commit id");
+  command->add_flag("--json", options->json, "Print the result as JSON");
   add_wait_options(*command, options->wait);
   command->footer(
       "The file can have the keys models, playbooks, settings and alerts. The smallest one is:\n"
       R"(  {"models": {"added": {"events": ["task.added"], "aggregate": "count"}}})"
       "\nIf anything in it is invalid, nothing is applied.\n\n" +
-      std::string(wait_help()) +
-      "\nExample:\n  muster apply muster.json --dry-run --config /var/lib/muster/config.json");
+      std::string(wait_help()) + "\nExample:\n  muster apply muster.json --dry-run");
   command->callback([options, &action] {
     require_peer(options->admin);
     action = [options] { return run_apply(*options); };

@@ -141,42 +141,42 @@ int replay_model(const ModelOptions& options, AdminClient& client) {
 ModelOptions& configure_model_command(CLI::App& command, Action& action, ModelCommand run) {
   const auto options = std::make_shared<ModelOptions>();
   add_peer_action(command, options, action, run);
-  command.add_flag("--json", options->json, "print JSON");
+  command.add_flag("--json", options->json, "Print JSON");
   return *options;
 }
 
 }  // namespace
 
 void add_models(CLI::App& app, Action& action) {
-  CLI::App* models = app.add_subcommand("models", "list the read models, or show one's result");
+  CLI::App* models = app.add_subcommand("models", "List the read models, or show one's result");
   models->require_subcommand(1);
   models->footer(
       "`muster apply` declares read models.\n\n"
-      "Example:\n  muster models show stats --config /var/lib/muster/config.json");
+      "Example:\n  muster models show stats");
 
-  CLI::App* list = models->add_subcommand("list", "list the models and their states on one peer");
-  list->add_flag("--csv", configure_model_command(*list, action, list_models).csv, "print CSV")
+  CLI::App* list = models->add_subcommand("list", "List the models and their states on one peer");
+  list->add_flag("--csv", configure_model_command(*list, action, list_models).csv, "Print CSV")
       ->excludes("--json");
-  list->footer("Example:\n  muster models list --config /var/lib/muster/config.json");
+  list->footer("Example:\n  muster models list");
 
-  CLI::App* show = models->add_subcommand("show", "print a model's result; times are in seconds");
+  CLI::App* show = models->add_subcommand("show", "Print a model's result; times are in seconds");
   ModelOptions& options = configure_model_command(*show, action, show_model);
-  show->add_option("name", options.name, "the model")->required();
-  show->add_flag("--csv", options.csv, "print CSV")->excludes("--json");
-  show->add_flag("--complete", options.complete, "wait until the result is not partial");
-  show->add_option("--days", options.days, "for stats: only incidents declared in the last N days");
-  show->footer("Example:\n  muster models show added --csv --config /var/lib/muster/config.json");
+  show->add_option("name", options.name, "The model")->required();
+  show->add_flag("--csv", options.csv, "Print CSV")->excludes("--json");
+  show->add_flag("--complete", options.complete, "Wait until the result is not partial");
+  show->add_option("--days", options.days, "For stats: only incidents declared in the last N days");
+  show->footer("Example:\n  muster models show added --csv");
 }
 
 void add_replay(CLI::App& app, Action& action) {
-  CLI::App* command = app.add_subcommand("replay", "rebuild a read model on every peer");
+  CLI::App* command = app.add_subcommand("replay", "Rebuild a read model on every peer");
   ModelOptions& options = configure_model_command(*command, action, replay_model);
-  command->add_option("name", options.name, "the model")->required();
-  command->add_flag("--detach", options.detach, "do not wait for this peer to finish");
+  command->add_option("name", options.name, "The model")->required();
+  command->add_flag("--detach", options.detach, "Do not wait for this peer to finish");
   command->footer(
       "The model's results are partial until the replay ends. Interrupting this command does not\n"
       "stop the replay.\n\n"
-      "Example:\n  muster replay added --config /var/lib/muster/config.json");
+      "Example:\n  muster replay added");
 }
 
 }  // namespace node::cli

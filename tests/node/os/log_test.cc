@@ -5,6 +5,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <nlohmann/json.hpp>
 
 #include "tests/support/process.h"
 
@@ -55,6 +56,29 @@ TEST_F(LogTest, AStrangersLineBreaksMakeNoNewLines) {
   const std::string all = text();
   EXPECT_EQ(std::count(all.begin(), all.end(), '\n'), 1);
   EXPECT_THAT(all, HasSubstr("x\\n2026-01-01 error all is lost\\x1b[2J"));
+}
+
+TEST_F(LogTest, AJsonLineKeepsAnyTextInsideItsMessage) {
+  config.format = node::LogFormat::kJson;
+  auto log = *Log::open(config);
+  log->write(Level::kWarning, "\"}\n{\"level\":\"error\" %v \xFF", {1, 2});
+  const auto line = nlohmann::json::parse(text());
+  EXPECT_EQ(line.size(), 4U);
+  EXPECT_THAT(line["time"].get<std::string>(), MatchesRegex("....-..-..T..:..:..\\....Z"));
+  EXPECT_EQ(line["level"], "warning");
+  EXPECT_EQ(line["request"], "00000000-0000-0001-0000-000000000002");
+  EXPECT_EQ(line["message"], "\"}\n{\"level\":\"error\" %v \uFFFD");
+}
+
+TEST_F(LogTest, KeepsTheOldFileIfItCannotBeReopened) {
+  auto log = *Log::open(config);
+  const std::string old = config.file + ".old";
+  std::filesystem::rename(config.file, old);
+  std::filesystem::create_directory(config.file);
+  EXPECT_FALSE(log->reopen());
+  log->write(Level::kInfo, "not lost");
+  config.file = old;
+  EXPECT_THAT(text(), HasSubstr("not lost"));
 }
 
 TEST_F(LogTest, RotatesAndForgetsTheOldest) {

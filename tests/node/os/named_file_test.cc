@@ -21,6 +21,32 @@ TEST(NamedFile, ALineMayComeThroughAPipe) {
   for (const int end : ends) ::close(end);
 }
 
+TEST(NamedFile, APipeCanBeReadTwice) {
+  std::array<int, 2> ends{};
+  ASSERT_EQ(::pipe(ends.data()), 0);
+  ASSERT_EQ(::write(ends[1], "line", 4), 4);
+  ::close(ends[1]);
+  const auto file = node::open_to_read("/dev/fd/" + std::to_string(ends[0])).value();
+  ::close(ends[0]);
+  for (int time = 0; time < 2; ++time) {
+    std::string line;
+    std::getline(file.from_start(), line);
+    EXPECT_EQ(line, "line");
+  }
+}
+
+TEST(NamedFile, TheFirstLineSkipsBlankLinesAndPadding) {
+  const tests::TemporaryFolder folder;
+  const std::string path = folder.path() / "secret";
+  ASSERT_TRUE(node::replace_file(path, "\uFEFF\r\n\n\u00A0secret \r\nmore"));
+  EXPECT_EQ(node::read_first_line(path).value(), "secret");
+  ASSERT_TRUE(node::replace_file(path, "\n\n"));
+  EXPECT_EQ(node::read_first_line(path).value(), "");
+  ASSERT_TRUE(node::replace_file(path, "'secret'"));
+  EXPECT_EQ(node::read_first_line(path).error().message,
+            path + ": the secret is in quotes; remove them");
+}
+
 TEST(NamedFile, IsReadFromItsStartAsOftenAsNeeded) {
   const tests::TemporaryFolder folder;
   const std::string path = folder.path() / "file";

@@ -62,7 +62,7 @@ AnswerReader::State AnswerReader::read() {
   }
   if (chunked_) return read_chunks();
   const std::size_t whole = head_bytes_ + body_bytes_;
-  if (bytes_.size() > whole) return broken("more octets than the answer has");
+  if (bytes_.size() > whole) return broken("extra bytes after the response");
   return bytes_.size() == whole ? State::kDone : State::kMore;
 }
 
@@ -113,7 +113,7 @@ AnswerReader::State AnswerReader::read_chunks() {
       const std::size_t end = bytes_.find(kEndOfHead, line_end);
       if (end == std::string::npos) return State::kMore;
       const bool whole = end + kEndOfHead.size() == bytes_.size();
-      return whole ? State::kDone : broken("more octets than the answer has");
+      return whole ? State::kDone : broken("extra bytes after the response");
     }
     const std::size_t next = line_end + kEndOfLine.size() + *size + kEndOfLine.size();
     if (bytes_.size() < next) return State::kMore;

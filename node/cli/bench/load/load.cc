@@ -70,7 +70,7 @@ crdt::Result<std::unique_ptr<LoadGenerator>> LoadGenerator::connect(const std::s
                                                                     std::size_t connections) {
   CHECK(connections > 0 && connections <= kConnectionsMax);
   std::unique_ptr<LoadGenerator> generator(new LoadGenerator(host, port));
-  if (generator->epoll_ < 0) return crdt::Error("the kernel gives no epoll");
+  if (generator->epoll_ < 0) return crdt::Error("cannot create an epoll instance");
   generator->connections_.resize(connections);
   for (std::size_t i = 0; i < connections; ++i) {
     if (auto opened = generator->open(i); !opened) return opened.error();
@@ -177,7 +177,7 @@ void LoadGenerator::on_readable(std::size_t index) {
   if (count < 0 && (errno == EAGAIN || errno == EINTR)) return;
   if (count < 0) return failed(index, std::strerror(errno));
   if (count == 0) return failed(index, "the server closed a connection");
-  if (!connection.busy) return failed(index, "an answer that nobody asked for");
+  if (!connection.busy) return failed(index, "the server sent an unexpected response");
   switch (connection.answer.put({buffer_.data(), static_cast<std::size_t>(count)})) {
     case AnswerReader::State::kMore:
       return;

@@ -48,7 +48,7 @@ crdt::Result<std::unique_ptr<ScratchFolder>> ScratchFolder::make_anywhere(const 
   const std::string owner = keep ? "kept" : std::to_string(::getpid());
   std::string path = (in / (std::string(kBefore) + owner + "-XXXXXX")).string();
   if (error || ::mkdtemp(path.data()) == nullptr) {
-    return crdt::Error("cannot make a folder in " + in.string());
+    return crdt::Error("cannot create a directory in " + in.string());
   }
   return std::unique_ptr<ScratchFolder>(new ScratchFolder(path, keep));
 }
@@ -57,8 +57,9 @@ crdt::Result<std::unique_ptr<ScratchFolder>> ScratchFolder::make(const std::stri
                                                                  bool keep) {
   auto folder = make_anywhere(base, keep);
   if (!folder || !is_in_memory((*folder)->path())) return folder;
-  return crdt::Error((*folder)->path().parent_path().string() +
-                     " is in memory, where nothing is durable; name a folder on a disk: --dir");
+  return crdt::Error(
+      (*folder)->path().parent_path().string() +
+      " is in memory, so writes are not durable; choose a directory on a disk with --dir");
 }
 
 ScratchFolder::~ScratchFolder() {
