@@ -120,6 +120,7 @@ void add_restart_keys(std::vector<ConfigKey>& keys) {
   add("s3.", {"endpoint", "path_style", "allow_http", "ca_file", "proxy"});
   add("s3.", {"role_arn", "external_id", "role_seconds", "sts_endpoint"});
   add("s3.", {"bucket", "prefix", "export_seconds", "export_logs"});
+  add("s3.", {"backup_seconds", "backup_keep"});
 }
 
 }  // namespace

@@ -258,7 +258,7 @@ TEST_F(Rights, RootDoesNotLookIntoAFolderOfItsOwnThatAServiceWritesTo) {
   fs::permissions(shared, fs::perms(0770));
   for (const char* below : {"", "/store", "/not/yet/there"}) {
     EXPECT_THAT(tests::run_muster({"status", "--data", shared + below}, 1),
-                HasSubstr("is root's, and others write to it"))
+                HasSubstr("belongs to root but is writable by other users"))
         << below;
   }
 }
@@ -268,7 +268,7 @@ TEST_F(Rights, RootDoesNotFollowAConfigurationOfItsOwnThatAServiceWritesTo) {
   ASSERT_EQ(::chown(config.c_str(), 0, kGroup), 0);
   ASSERT_EQ(::chmod(config.c_str(), 0660), 0);
   EXPECT_THAT(tests::run_muster({"doctor", "--config", config}, 1),
-              HasSubstr("is root's, and others write to it"));
+              HasSubstr("belongs to root but is writable by other users"));
 }
 
 // Backups of all services are gathered there, by a group that root trusts.

@@ -82,7 +82,7 @@ TEST_F(ConfigTest, RefusesUnknownKeysAndGuessesWhatWasMeant) {
   EXPECT_THAT(refusal_of("/peers/list/0/publickey", "x"),
               AllOf(HasSubstr("peers.list[0].publickey"), HasSubstr("\"public_key\"")));
   EXPECT_THAT(refusal_of("/zzz", 1), AllOf(HasSubstr("zzz: there is no such setting"),
-                                           HasSubstr("known here: name, letter")));
+                                           HasSubstr("valid keys: name, letter")));
 }
 
 TEST_F(ConfigTest, NamesASectionThatIsMisspeltNotWhatItSeemsToLack) {
@@ -107,7 +107,7 @@ TEST_F(ConfigTest, NamesThePlaceOfAWrongType) {
 TEST_F(ConfigTest, RefusesOnePortForTwoListeners) {
   config_json["slack"]["listen"] = "0.0.0.0:8080";
   EXPECT_THAT(refusal_of("/admin/listen", "127.0.0.1:8080"),
-              HasSubstr("admin.listen: slack.listen has this port"));
+              HasSubstr("admin.listen: slack.listen already uses this port"));
   config_json["admin"]["listen"] = "[::1]:8080";
   EXPECT_TRUE(load());  // The other family.
   config_json["slack"]["listen"] = "127.0.0.2:8080";
@@ -156,11 +156,11 @@ TEST_F(ConfigTest, SaysWhichSecretItCannotRead) {
                     HasSubstr("Slack shows the secret under \"Basic Information\"")));
   EXPECT_THAT(refusal_of("/identity_file", "nowhere"), HasSubstr("identity_file: cannot read"));
   EXPECT_THAT(refusal_of("/identity_file", "secret"),
-              AllOf(HasSubstr("secret holds no key"), HasSubstr("muster init makes one")));
+              AllOf(HasSubstr("secret does not contain a valid key"), HasSubstr("muster setup")));
   write("secret", "\n");
   EXPECT_THAT(refusal(), HasSubstr("secret is empty"));
   write("secret", "xoxb-1234\n");
-  EXPECT_THAT(refusal(), HasSubstr("secret holds a token of Slack's; Slack shows the secret"));
+  EXPECT_THAT(refusal(), HasSubstr("secret contains a Slack token, not a secret; Slack shows"));
 }
 
 TEST_F(ConfigTest, SocketModeNeedsNoSigningSecret) {
@@ -189,7 +189,7 @@ TEST_F(ConfigTest, NamesTheWrongKindOfToken) {
 
 TEST_F(ConfigTest, TakesTheSigningSecretFromTheEnvironmentToo) {
   config_json["slack"]["signing_secret_env"] = "MUSTER_TEST_SECRET";
-  EXPECT_THAT(refusal(), HasSubstr("expected this or signing_secret_env, and not both"));
+  EXPECT_THAT(refusal(), HasSubstr("cannot be combined with signing_secret_env"));
   config_json["slack"].erase("signing_secret_file");
   EXPECT_THAT(refusal(), HasSubstr("the variable MUSTER_TEST_SECRET is not set"));
   ::setenv("MUSTER_TEST_SECRET", "from outside", 1);
@@ -210,7 +210,7 @@ TEST_F(ConfigTest, TakesTheBotTokenFromAFileOrFromTheEnvironment) {
   EXPECT_TRUE(config->replica.slack_calls);
 
   config_json["slack"]["bot_token_env"] = "MUSTER_TEST_TOKEN";
-  EXPECT_THAT(refusal(), HasSubstr("expected this or bot_token_env, and not both"));
+  EXPECT_THAT(refusal(), HasSubstr("cannot be combined with bot_token_env"));
   config_json["slack"].erase("bot_token_file");
   ::setenv("MUSTER_TEST_TOKEN", "xoxb-2", 1);
   const auto from_outside = load();
@@ -267,7 +267,7 @@ TEST_F(ConfigTest, SaysWhereTheFileIsNotJson) {
   EXPECT_THAT(refusal_of_text("{} // why not"), HasSubstr("is not JSON"));
   EXPECT_THAT(refusal_of_text("[]"), HasSubstr("expected an object"));
   EXPECT_THAT(refusal_of_text(R"({"a": {"x": 1}, "b": {"x": 1, "x": 2}})"),
-              HasSubstr("the key \"x\" is there twice"));
+              HasSubstr("the key \"x\" appears twice"));
   EXPECT_THAT(refusal_of_text(""), HasSubstr("is not JSON"));
   std::filesystem::remove(file);
   const auto missing = node::load_config(file);

@@ -29,7 +29,7 @@ TEST(MembershipFile, ComesBackFromItsText) {
 
 TEST(MembershipFile, SaysWhichLineIsWrong) {
   const std::string good = membership_text(membership());
-  EXPECT_THAT(fault_of("# nothing\n\n"), HasSubstr("names no operator"));
+  EXPECT_THAT(fault_of("# nothing\n\n"), HasSubstr("lists no operator"));
   EXPECT_THAT(fault_of("operator 12\n"), HasSubstr("line 1: a key is 64"));
   EXPECT_THAT(fault_of(good + "owner 12\n"), HasSubstr("line 5: expected \"operator\""));
   EXPECT_THAT(fault_of(good + "entry zz\n"), HasSubstr("line 5: this is no roster entry"));

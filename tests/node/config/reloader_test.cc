@@ -112,7 +112,7 @@ TEST_F(ConfigReload, NoticesAnOptionalFileThatAppears) {
 TEST_F(ConfigReload, ALogThatCannotBeOpenedBlocksTheReloadUntilItCan) {
   write("logs", "a file in the way");
   edit(R"({"log": {"file": "logs/new"}, "drain_ms": 1})");
-  EXPECT_THAT(logged(), testing::HasSubstr("cannot write the log"));
+  EXPECT_THAT(logged(), testing::HasSubstr("cannot open the log"));
   EXPECT_NE(reloader->running().drain.count(), 1);
   std::filesystem::remove(path("logs"));
   poll(node::ConfigReloader::kPollsPerRetry);

@@ -258,7 +258,7 @@ TEST_F(SlackClientTest, TriesNothingTwiceWhereTheConnectionBreaks) {
   });
   open(local(server));
   EXPECT_EQ(ask(1), (ApiAnswer{{1}, 0, {}, ""}));
-  EXPECT_THAT(why_lost(), HasSubstr("broke off"));
+  EXPECT_THAT(why_lost(), HasSubstr("was truncated"));
   EXPECT_EQ(requests, 1);
   EXPECT_EQ(ask(2).status, 0);  // Over a new connection.
   EXPECT_EQ(requests, 2);

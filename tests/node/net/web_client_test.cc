@@ -293,7 +293,7 @@ TEST_F(WebClientTest, LimitsTheBodyAndTheHeaders) {
   std::string head = "HTTP/1.1 200 OK\r\n";
   while (head.size() <= node::kResponseHeaderBytesMax) head += "X-Padding: 0123456789\r\n";
   const auto verbose = responding(head + "\r\n");
-  EXPECT_THAT(text({.url = url_of(verbose)}), HasSubstr("headers without an end"));
+  EXPECT_THAT(text({.url = url_of(verbose)}), HasSubstr("headers are too long"));
 }
 
 TEST_F(WebClientTest, StreamsOnlySuccessfulResponsesAndCanCancel) {

@@ -16,7 +16,7 @@ TEST(TextFile, APipeInThePlaceOfAFileIsRefusedAtOnce) {
   const std::string pipe = folder.path() / "config.json";
   ASSERT_EQ(::mkfifo(pipe.c_str(), 0600), 0);
   for (const std::string& path : {pipe, std::string("/dev/zero"), folder.path().string()}) {
-    EXPECT_THAT(node::read_text_file(path).error().message, HasSubstr("it is no regular file"));
+    EXPECT_THAT(node::read_text_file(path).error().message, HasSubstr("it is not a regular file"));
   }
 }
 

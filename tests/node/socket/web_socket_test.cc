@@ -117,7 +117,7 @@ TEST_F(WebSocketTest, LimitsUnsentData) {
   ASSERT_TRUE(greeted());
   socket->send("123456");
   socket->send("123456");
-  EXPECT_EQ(close_reason(), "the other side does not read");
+  EXPECT_EQ(close_reason(), "the server stopped reading");
 }
 
 }  // namespace

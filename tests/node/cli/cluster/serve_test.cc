@@ -315,14 +315,14 @@ TEST_F(ServeTest, AWrongTokenIsRefusedInOneSentence) {
 TEST_F(ServeTest, StatusOfAPeerThatDoesNotRunFails) {
   Command never({"status", "--config", config()});
   EXPECT_EQ(never.finish(), 2);
-  EXPECT_THAT(never.output, HasSubstr("has a peer been started on this folder?"));
+  EXPECT_THAT(never.output, HasSubstr("the peer has never run"));
   Command node(serve());
   ASSERT_TRUE(node.read_until("listening slack=")) << node.output;
   node.signal(SIGTERM);
   EXPECT_EQ(node.finish(), 0);
   Command stopped({"status", "--config", config()});
   EXPECT_EQ(stopped.finish(), 1);
-  EXPECT_THAT(stopped.output, HasSubstr("does the peer run?"));
+  EXPECT_THAT(stopped.output, HasSubstr("check that the peer is running"));
 }
 
 TEST_F(ServeTest, WrongUsageIsExitCode2AndHelpIsNot) {

@@ -81,7 +81,7 @@ TEST(DemoLine, AnAlertHasAnOptionalStateAndName) {
   EXPECT_EQ(parsed<AlertLine>("alert 1 DiskFull").name, "DiskFull");
   EXPECT_EQ(parsed<AlertLine>("alert 1 resolved load > 5").name, "load > 5");
   EXPECT_THAT(refusal("alert"), HasSubstr("say which peer"));
-  EXPECT_THAT(refusal("alert 4"), HasSubstr("is no peer"));
+  EXPECT_THAT(refusal("alert 4"), HasSubstr("is not a peer"));
   EXPECT_THAT(refusal("alert 1 " + std::string(201, 'x')), HasSubstr("at most 200 bytes"));
 }
 
