@@ -32,8 +32,8 @@ void add_wait_options(CLI::App& command, WaitOptions& options) {
 }
 
 const char* wait_help() {
-  return R"(Exit code 3 means that the change was made, but fewer peers confirmed it in time than --wait
-requires. The other peers receive it when they are reachable.
+  return R"(Exit code 3 means that the change was made, but fewer peers confirmed it in time
+than --wait requires. The other peers receive it when they are reachable.
 )";
 }
 

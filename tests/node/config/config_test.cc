@@ -272,7 +272,7 @@ TEST_F(ConfigTest, SaysWhereTheFileIsNotJson) {
   std::filesystem::remove(file);
   const auto missing = node::load_config(file);
   ASSERT_FALSE(missing);
-  EXPECT_THAT(missing.error().message, AllOf(HasSubstr(file), HasSubstr("muster init")));
+  EXPECT_THAT(missing.error().message, AllOf(HasSubstr(file), HasSubstr("muster setup")));
 }
 
 TEST_F(ConfigTest, FindsTheStoreWithoutTheSecrets) {

@@ -132,13 +132,13 @@ TEST_F(ConfigKeys, ASecretWaitsForTheRestartThatItsRecipientNeeds) {
 TEST_F(ConfigKeys, ASigningSecretIsOneLineOfUtf8) {
   write("previous", "new\nold\n");
   EXPECT_THAT(refusal(), testing::HasSubstr("previous must contain only the secret"));
-  write("secret", std::string("\xFF\xFEn\0e\0w\0", 8));
+  write("secret", std::string("n\0e\0w\0", 6));  // UTF-16 without a byte order mark.
   EXPECT_THAT(refusal(), testing::HasSubstr("secret must contain only the secret"));
 }
 
 TEST_F(ConfigKeys, APreviousSigningSecretNeedsACurrentOneAndIsNoToken) {
   write("previous", "xoxb-1");
-  EXPECT_THAT(refusal(), testing::HasSubstr("previous holds a token"));
+  EXPECT_THAT(refusal(), testing::HasSubstr("previous contains a Slack token"));
   config_json["slack"].erase("signing_secret_file");
   EXPECT_THAT(refusal(), testing::HasSubstr("previous_signing_secret_file: has no effect"));
 }

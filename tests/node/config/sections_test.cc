@@ -111,7 +111,7 @@ TEST_F(ConfigSections, ErrorsNameTheKeyAndTheCauseButNoSecret) {
   const std::vector<Mistake> mistakes = {
       {"slack.client_id", "", "is missing; OAuth needs"},
       {"slack.client_secret_file", "", "is missing; OAuth needs"},
-      {"slack.client_secret_file", "token", "holds a token"},
+      {"slack.client_secret_file", "token", "contains a Slack token"},
       {"slack.public_url", "", "is missing; OAuth needs"},
       {"slack.public_url", "muster.example.com", "expected a URL"},
       {"slack.public_url", "http://127.0.0.1.example.com", "must use https://"},

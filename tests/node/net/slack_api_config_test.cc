@@ -24,7 +24,7 @@ TEST(SlackApiConfig, ReadsWhereSlackIs) {
 }
 
 TEST(SlackApiConfig, ShowsTheTokenToNobodyOnTheWay) {
-  EXPECT_THAT(url_refusal("http://slack.com/api/"), HasSubstr("write https://"));
+  EXPECT_THAT(url_refusal("http://slack.com/api/"), HasSubstr("use https://"));
   EXPECT_THAT(url_refusal("slack.com/api/"), HasSubstr("https://"));
   EXPECT_NE(url_refusal("https:///api/"), "");
   EXPECT_NE(url_refusal("https://slack.com/api/\r\nX: y"), "");

@@ -126,11 +126,11 @@ TEST(DemoLine, WhatItDoesNotTakeTeachesTheRightForm) {
   EXPECT_THAT(refusal("/ir list"), HasSubstr("1> /ir list"));
   EXPECT_THAT(refusal("list"), HasSubstr("help"));
   EXPECT_THAT(refusal("1> list"), HasSubstr("1> /ir list"));
-  EXPECT_THAT(refusal("4> /ir list"), HasSubstr("they are 1 to 3"));
+  EXPECT_THAT(refusal("4> /ir list"), HasSubstr("use 1 to 3"));
   EXPECT_THAT(refusal("@eve 1> /ir list"), HasSubstr("ann, bob, dana, lee"));
   EXPECT_THAT(refusal("> /ir list"), HasSubstr("before the >"));
   EXPECT_THAT(refusal("cut 1"), HasSubstr("cut 1 2"));
-  EXPECT_THAT(refusal("channel what is this"), HasSubstr("small letters"));
+  EXPECT_THAT(refusal("channel what is this"), HasSubstr("lowercase letters"));
   EXPECT_THAT(refusal("cut 2 2"), HasSubstr("itself"));
   EXPECT_THAT(refusal("kill"), HasSubstr("kill 2"));
   EXPECT_THAT(refusal("kill 0"), HasSubstr("1 to 3"));
