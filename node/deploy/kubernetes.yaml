@@ -1,24 +1,17 @@
-# Muster on Kubernetes: three peers, each with a disk and a name of its own.
+# Muster on Kubernetes: three peers that set themselves up. See docs/containers.md.
 #
-# Before: an image that holds the Debian package of Muster (./run package), on Debian 12; and the
-# peers' files, made once, for i in 0 1 2 and letters a b c:
-#   muster init --name muster-$i --letter a --cluster production --dir muster-$i \
-#       --slack-listen 0.0.0.0:8080 --admin-listen 127.0.0.1:8081
-# In each config.json: data_dir is /var/lib/muster, and peers.list has the two others at
-# muster-$i.muster-peers:7100. Slack's signing secret and the app's bot token
-# go into files (there are no boards without the token). Set slack.previous_signing_secret_file to
-# previous-signing-secret; that key of the Secret exists only during a rotation. Then:
-#   kubectl create secret generic muster --from-file=signing-secret --from-file=bot-token \
-#       --from-file=muster-0.json=muster-0/config.json --from-file=muster-0.key=muster-0/identity.key
-#       (and so for muster-1 and muster-2)
-# After: point the ingress controller, with TLS, at the Service muster.
+# Set both `image` fields, then run:
+#   muster bootstrap init --cluster production --file bootstrap.json --operator-dir muster-operator
+#   kubectl create secret generic muster-bootstrap --from-file=bootstrap.json
+#   kubectl create secret generic muster-slack --from-file=signing-secret --from-file=bot-token
+#   kubectl apply -f kubernetes.yaml
+# Finally, point an Ingress with TLS at the Service `muster`.
 #
-# Peers reload their files when the kubelet updates the Secret's volume. Do not mount it with subPath
-# or make the Secret immutable: updates would not arrive.
+# Peers reload Slack's secrets when the kubelet updates the volume. Do not mount it with subPath or
+# make the Secret immutable, because updates would not arrive.
 #
-# Peers are stopped one at a time. A peer that is told to stop says so on /readyz and serves for
-# another drain_ms of its config.json, 5 s, so no preStop is needed; where a cluster takes longer
-# to take an address out of its Services, raise drain_ms, and terminationGracePeriodSeconds with it.
+# A stopping peer fails /readyz but keeps serving for drain_ms (5 s), so it needs no preStop hook.
+# If Services take longer to drop a pod, raise drain_ms and terminationGracePeriodSeconds.
 apiVersion: v1
 kind: Service
 metadata:
@@ -29,7 +22,7 @@ spec:
   ports:
     - {name: slack, port: 80, targetPort: slack}
 ---
-# Names for peers among themselves, which must find each other before they are ready.
+# DNS names for the links between peers, which must find each other before they are ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -41,6 +34,7 @@ spec:
   selector: {app.kubernetes.io/name: muster}
   ports:
     - {name: peers, port: 7100, targetPort: peers}
+    - {name: admin, port: 8081, targetPort: admin}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -60,7 +54,7 @@ metadata:
 spec:
   serviceName: muster-peers
   replicas: 3
-  podManagementPolicy: Parallel  # No peer waits for another to start.
+  podManagementPolicy: Parallel  # A new cluster is ready only when all initial peers run.
   selector:
     matchLabels: {app.kubernetes.io/name: muster}
   template:
@@ -80,24 +74,49 @@ spec:
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
+      initContainers:
+        # Only this container sees the bootstrap file, which holds the keys of all peers.
+        - name: bootstrap
+          image: muster:0.2.0
+          args: [bootstrap, peer, --file, /run/secrets/bootstrap/bootstrap.json]
+          env:
+            # Merged into config.json at every start. docs/configuration.md lists the keys.
+            - name: MUSTER_SETTINGS
+              value: |
+                {
+                  "slack": {
+                    "signing_secret_file": "/run/secrets/slack/signing-secret",
+                    "previous_signing_secret_file": "/run/secrets/slack/previous-signing-secret",
+                    "bot_token_file": "/run/secrets/slack/bot-token"
+                  },
+                  "admin": {"listen": "0.0.0.0:8081"},
+                  "peers": {"seeds": ["muster-peers:7100"]}
+                }
+          resources:
+            requests: {cpu: 100m, memory: 64Mi}
+            limits: {memory: 128Mi}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: bootstrap, mountPath: /run/secrets/bootstrap, readOnly: true}
+            - {name: store, mountPath: /var/lib/muster}
       containers:
         - name: muster
-          image: registry.example.com/muster:0.2.0
-          command: [/usr/bin/muster]
-          args: [serve, --config, /etc/muster/$(POD_NAME)/config.json]
-          env:
-            - name: POD_NAME
-              valueFrom:
-                fieldRef: {fieldPath: metadata.name}
+          image: muster:0.2.0
+          args: [serve]
           ports:
             - {name: slack, containerPort: 8080}
+            - {name: admin, containerPort: 8081}
             - {name: peers, containerPort: 7100}
-          startupProbe:  # A long journal after a crash: two minutes.
+          startupProbe:  # Allows two minutes to replay the journal after a crash.
             httpGet: {path: /healthz, port: slack}
             periodSeconds: 2
             failureThreshold: 60
-          livenessProbe:  # A stalled disk holds up the answer; restarting would not mend that.
+          livenessProbe:  # Lenient, because a restart does not fix a stalled disk.
             httpGet: {path: /healthz, port: slack}
             periodSeconds: 10
             timeoutSeconds: 10
@@ -115,30 +134,13 @@ spec:
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
           volumeMounts:
-            - {name: config, mountPath: /etc/muster, readOnly: true}
+            - {name: slack, mountPath: /run/secrets/slack, readOnly: true}
             - {name: store, mountPath: /var/lib/muster}
       volumes:
-        - name: config
-          secret:
-            secretName: muster
-            defaultMode: 0440
-            optional: true  # Skips missing keys. A peer names any required file that is missing.
-            items:
-              - {key: muster-0.json, path: muster-0/config.json}
-              - {key: muster-0.key, path: muster-0/identity.key}
-              - {key: signing-secret, path: muster-0/signing-secret}
-              - {key: previous-signing-secret, path: muster-0/previous-signing-secret}
-              - {key: bot-token, path: muster-0/bot-token}
-              - {key: muster-1.json, path: muster-1/config.json}
-              - {key: muster-1.key, path: muster-1/identity.key}
-              - {key: signing-secret, path: muster-1/signing-secret}
-              - {key: previous-signing-secret, path: muster-1/previous-signing-secret}
-              - {key: bot-token, path: muster-1/bot-token}
-              - {key: muster-2.json, path: muster-2/config.json}
-              - {key: muster-2.key, path: muster-2/identity.key}
-              - {key: signing-secret, path: muster-2/signing-secret}
-              - {key: previous-signing-secret, path: muster-2/previous-signing-secret}
-              - {key: bot-token, path: muster-2/bot-token}
+        - name: bootstrap
+          secret: {secretName: muster-bootstrap, defaultMode: 0440}
+        - name: slack
+          secret: {secretName: muster-slack, defaultMode: 0440}
   volumeClaimTemplates:
     - metadata:
         name: store

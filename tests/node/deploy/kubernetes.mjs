@@ -1,8 +1,8 @@
-// Holds node/deploy/kubernetes.yaml against the schemas of Kubernetes, and its parts against one
-// another: names that refer to nothing are what no schema finds.
+// Validates node/deploy/kubernetes.yaml against the Kubernetes schemas, and checks the references
+// between its objects.
 //
-// Usage    node kubernetes.mjs MANIFEST MODULES, where MODULES/node_modules has kubernetes-models
-//          and js-yaml. The exit code says whether all is well.
+// Usage: node kubernetes.mjs MANIFEST MODULES
+// MODULES/node_modules must hold kubernetes-models and js-yaml.
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 
@@ -68,17 +68,14 @@ function danglingNames(objects) {
   for (const probe of ['startupProbe', 'livenessProbe', 'readinessProbe']) {
     expect(ports.includes(container[probe].httpGet.port), `${probe} asks at no port`);
   }
-  for (const mount of container.volumeMounts) {
+  for (const mount of [...pod.spec.initContainers, container].flatMap((c) => c.volumeMounts)) {
     expect(volumes.includes(mount.name), `no volume is called ${mount.name}`);
     expect(!mount.subPath && !mount.subPathExpr, `updates of ${mount.name} would not arrive`);
   }
-  const files = pod.spec.volumes[0].secret.items.map((item) => item.path);
-  for (let i = 0; i < set.spec.replicas; ++i) {
-    for (const file of ['config.json', 'identity.key', 'signing-secret', 'previous-signing-secret']) {
-      const path = `${set.metadata.name}-${i}/${file}`;
-      expect(files.includes(path), `peer ${i} has no ${path}`);
-    }
-  }
+  expect(set.spec.podManagementPolicy === 'Parallel', 'the first pod would wait for ever');
+  expect(headless.spec.publishNotReadyAddresses, 'new peers would not find each other');
+  expect(container.volumeMounts.every((mount) => mount.name !== 'bootstrap'),
+         'the server can read the keys of other peers');
   return faults;
 }
 
@@ -88,12 +85,13 @@ const check = (source) => {
   return faults.length > 0 ? faults : danglingNames(objects);
 };
 
-// Each of these has to be found, or nothing that this says is worth anything.
+// Injected mistakes. The check must find each of them.
 const planted = [
   [/fsGroup:/, 'fsGrup:'],
   [/maxUnavailable: 1/, 'maxUnavailable: [1]'],
   [/serviceName: .*/, ''],
-  [/replicas: 3/, 'replicas: 4'],
+  [/podManagementPolicy: Parallel/, ''],
+  [/{name: slack, mountPath/, '{name: bootstrap, mountPath'],
   [/readOnly: true}/, 'subPath: muster-0}'],
   [/path: \/readyz, port: slack/, 'path: /readyz, port: slak'],
 ];

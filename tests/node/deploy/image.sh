@@ -1,0 +1,33 @@
+#!/usr/bin/env bash
+# Checks a built image: its contents, and that it runs compose.yaml and kubernetes.yaml as a
+# non-root user on a read-only file system. `./run image --check` calls this.
+#
+# Usage: image.sh FOLDER, where FOLDER holds muster.tar
+set -euo pipefail
+
+[[ $EUID -eq 0 ]] || exec buildah unshare -- "$0" "$@"
+here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd)
+folder=$(realpath -- "$1")
+work=$(mktemp -d "$folder/check.XXXXXX")
+trap 'rm -rf "$work"' EXIT
+builder() { buildah --root "$work/store" --runroot "$work/run" --storage-driver vfs "$@"; }
+fail() {
+  echo "image: $1" >&2
+  exit 1
+}
+
+container=$(builder from --quiet "docker-archive:$folder/muster.tar")
+root=$(builder mount "$container")
+builder inspect "$container" >"$work/config.json"
+
+for file in etc/hostname etc/resolv.conf; do
+  [[ ! -s $root/$file ]] || fail "/$file holds the settings of the machine that built it"
+done
+! grep -rqi 'proxy' "$root/etc/apt" "$work/config.json" || fail "it holds proxy settings"
+! grep -rhE '^(deb|URIs:) ' "$root/etc/apt" | grep -qvF '.debian.org/' ||
+  fail "it names a package source other than Debian's"
+[[ -s $root/etc/ssl/certs/ca-certificates.crt ]] || fail "it has no certificate authorities"
+[[ -s $root/usr/share/zoneinfo/Europe/Berlin ]] || fail "it has no time zones"
+[[ ! -e $root/usr/lib/systemd/systemd ]] || fail "it contains systemd"
+
+"$here/stack.sh" "$folder/modules" "$root" "$work/config.json"
