@@ -113,6 +113,14 @@ add_test(NAME deploy.kubernetes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/deploy/
                                         ${CMAKE_CURRENT_BINARY_DIR}/kubernetes)
 set_tests_properties(deploy.kubernetes PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
 
+# Runs the commands of the Compose file and the Kubernetes manifest, and checks the alert rules and
+# the dashboard against running peers.
+foreach(name stack monitoring)
+  add_test(NAME deploy.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/deploy/${name}.sh
+                                       ${CMAKE_CURRENT_BINARY_DIR}/deploy $<TARGET_FILE:muster>)
+  set_tests_properties(deploy.${name} PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
+endforeach()
+
 # Checks the app manifest against Slack's types, which npm fetches once.
 add_test(NAME app.manifest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cluster/app/manifest_types.sh
                                    $<TARGET_FILE:muster> ${CMAKE_CURRENT_BINARY_DIR}/manifest_types)
