@@ -86,14 +86,14 @@ boost::system::result<std::uint64_t, CommitError> JournalFile::make() {
   const int made = ::open(path.c_str(), O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, 0600);
   const int refused = errno;
   take(made, path);
-  if (made < 0) return failed("make", refused);
+  if (made < 0) return failed("create", refused);
   pages_ = made_pages_;
   int code = ::posix_fallocate(descriptor_, 0, offset_of(pages_));
   if (code == 0 && ::fsync(descriptor_) != 0) code = errno;
   if (code == 0) code = sync_folder(dir_);
   unwritten_ = written_ = 0;
   if (code == 0) return identity;
-  const CommitError error = failed("make", code);
+  const CommitError error = failed("create", code);
   ::unlink(path.c_str());
   return error;
 }
@@ -113,7 +113,7 @@ crdt::Result<void> JournalFile::open(std::uint64_t identity) {
   pages_ = found && status.st_size == offset_of(kSmallPages) ? kSmallPages : made_pages_;
   unwritten_ = written_ = pages_;
   if (!found || status.st_size != offset_of(pages_)) {
-    return crdt::Error("the journal of the store, " + path + ", is damaged: it has not its size");
+    return crdt::Error("the journal of the store, " + path + ", is damaged: it has the wrong size");
   }
   // A process that was killed may have left pages that are read but not yet on the disk; batches
   // behind them must not be there without them.

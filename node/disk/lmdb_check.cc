@@ -125,7 +125,7 @@ const char* flaw_in(std::string_view file) {
   const Meta& newest = second->transaction > first->transaction ? *second : *first;
   Walk walk(file, page_bytes);
   for (const Tree& tree : newest.trees) {
-    if (!walk.tree(tree)) return "pages are damaged, or the file was cut short";
+    if (!walk.tree(tree)) return "pages are damaged, or the file is truncated";
   }
   return nullptr;
 }
@@ -143,7 +143,7 @@ crdt::Result<std::optional<std::string>> find_lmdb_flaw(const std::string& path)
   if (known && size > 0) map = ::mmap(nullptr, size, PROT_READ, MAP_SHARED, descriptor, 0);
   ::close(descriptor);
   if (!known) return crdt::Error(path + " is not a file");
-  const std::string unusable = path + " is no usable store: ";
+  const std::string unusable = path + " is not a usable store: ";
   if (size == 0) return Flaw(unusable + "it is empty");
   if (map == MAP_FAILED) return crdt::Error("cannot read " + path + ": " + std::strerror(errno));
   const char* flaw = flaw_in({static_cast<const char*>(map), size});

@@ -40,6 +40,12 @@ int build(const std::string& path, std::uint64_t map_bytes, crdt::BytesView key,
 
 }  // namespace
 
+std::uint64_t map_bytes_for(const std::string& path, std::uint64_t growth) {
+  std::error_code error;
+  const std::uint64_t size = std::filesystem::file_size(path, error);
+  return ((error ? 0 : size) + growth + kMapHeadroomBytes) / kMapAlign * kMapAlign;
+}
+
 int create_lmdb_file(const std::string& path, std::uint64_t map_bytes, crdt::BytesView key,
                      crdt::BytesView value) {
   const std::string unfinished = path + ".new";

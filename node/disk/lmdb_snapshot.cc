@@ -9,6 +9,7 @@
 
 #include "crdt/base/check.h"
 #include "node/disk/lmdb_check.h"
+#include "node/disk/lmdb_create.h"
 #include "node/disk/lmdb_rows.h"
 
 namespace node {
@@ -30,7 +31,7 @@ crdt::Result<std::unique_ptr<LmdbSnapshot>> LmdbSnapshot::open(const std::string
   const std::string data = dir + "/data.mdb";
   if (!std::filesystem::exists(data, error)) {
     return crdt::Error("there is no store in " + dir + (error ? ": " + error.message() : "") +
-                       "; give the data_dir of a peer");
+                       "; expected a peer's data_dir");
   }
   std::unique_ptr<LmdbSnapshot> snapshot(new LmdbSnapshot(dir));
   snapshot->live_ = is_locked(dir + "/lock");
@@ -52,6 +53,7 @@ LmdbSnapshot::~LmdbSnapshot() {
 
 crdt::Result<void> LmdbSnapshot::open_environment() {
   int code = mdb_env_create(&environment_);
+  if (code == 0) code = mdb_env_set_mapsize(environment_, map_bytes_for(dir_ + "/data.mdb"));
   if (code == 0) code = mdb_env_open(environment_, dir_.c_str(), MDB_RDONLY | MDB_NOTLS, 0600);
   if (code == 0) code = mdb_reader_check(environment_, nullptr);
   if (code == 0) code = mdb_txn_begin(environment_, nullptr, MDB_RDONLY, &transaction_);
@@ -91,6 +93,8 @@ crdt::Error LmdbSnapshot::explain(int code) const {
   const std::string what = "cannot read the store in " + dir_ + ": " + mdb_strerror(code);
   if (code == EACCES || code == EPERM) return crdt::Error(what + "; run this as the peer's user");
   if (code == MDB_READERS_FULL) return crdt::Error(what + "; wait for other backups to end");
+  if (code == MDB_MAP_RESIZED) return crdt::Error(what + "; try again");
+  if (code == ENOMEM) return crdt::Error(what + "; raise this process's address-space limit");
   return crdt::Error(what);
 }
 

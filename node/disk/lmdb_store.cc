@@ -55,7 +55,7 @@ std::string put_journals_aside(const std::string& dir, const std::string& aside)
   for (const std::filesystem::path& path : journals) {
     const std::string with_it = aside + "." + path.filename().string();
     std::filesystem::rename(path, with_it, error);
-    text += ", its journal as " + (error ? path.string() : with_it);
+    text += " and its journal to " + (error ? path.string() : with_it);
   }
   return text;
 }
@@ -93,7 +93,7 @@ crdt::Result<void> LmdbStore::put_aside(const std::string& reason) {
   }
   std::filesystem::rename(data_file(), aside, error);
   if (error) {
-    return crdt::Error(reason + ", and it cannot be put aside: " + error.message() + "; " +
+    return crdt::Error(reason + ", and the file cannot be moved aside: " + error.message() + "; " +
                        way_out(options_.dir));
   }
   std::filesystem::remove(options_.dir + "/lock.mdb", error);  // LMDB's, of that file.
@@ -104,15 +104,16 @@ crdt::Result<void> LmdbStore::put_aside(const std::string& reason) {
   begin().put(crdt::keyspace::catching_up(),
               crdt::seal_value("its store was damaged and is filled from its peers"));
   if (const auto marked = commit(); !marked) return crdt::Error(marked.error().message);
-  options_.on_put_aside("the store is damaged: " + reason + ". It was put aside as " + aside +
-                        journals + "; this node begins with an empty one, which its peers fill. " +
-                        "What only this node held is there alone");
+  options_.on_put_aside(
+      "the store is damaged: " + reason + ". It was moved to " + aside + journals +
+      ". This peer starts with an empty store and resyncs from the other peers. " +
+      "Unreplicated changes exist only in the old store");
   return {};
 }
 
 std::string LmdbStore::way_out(const std::string& dir) {
   return "restore a backup, or move " + dir +
-         " away: the peer then starts empty and its peers send it everything";
+         " aside so that the peer resyncs from the other peers";
 }
 
 LmdbStore::~LmdbStore() {
@@ -159,7 +160,7 @@ crdt::Error LmdbStore::explain(int code) const {
     case EACCES:
     case EPERM:
     case EROFS:
-      return crdt::Error(what + "; make it and its files writable for this user");
+      return crdt::Error(what + "; make the directory and its files writable for this user");
     default:
       return crdt::Error(what + "; " + way_out(options_.dir));
   }
@@ -170,7 +171,7 @@ crdt::Result<void> LmdbStore::check_marker() {
   const int code = read_own(kMarkerKey, found);
   if (code == MDB_NOTFOUND) {
     return crdt::Error("the LMDB files in " + options_.dir +
-                       " belong to another program; set data_dir to another place");
+                       " belong to another program; set data_dir to another directory");
   }
   if (code != 0) return explain(code);
   StoreMarker marker = decode_marker(found);
@@ -287,7 +288,7 @@ CommitError LmdbStore::recover(int code) {
   if (code == MDB_MAP_FULL && options_.map_bytes < kMapBytesMax) {
     options_.map_bytes = std::min(options_.map_bytes * 2, kMapBytesMax);
     kind = CommitFailure::kIo;  // Opened anew, it has room again: nobody needs to wait for a disk.
-    reason += "; it now takes " + std::to_string(options_.map_bytes) + " octets of address space";
+    reason += "; the map was enlarged to " + std::to_string(options_.map_bytes) + " bytes";
   }
   const CommitError error(kind, reason);
   close_environment();

@@ -44,7 +44,7 @@ struct StoreMarker {
 [[nodiscard]] inline crdt::Result<void> check_store_format(const std::string& what,
                                                            const std::string& format) {
   if (format == kStoreFormat || std::ranges::count(kStoreFormatsBefore, format) > 0) return {};
-  return crdt::Error(what + " has the format \"" + format + "\", this program reads \"" +
+  return crdt::Error(what + " has the format \"" + format + "\", but this program reads \"" +
                      std::string(kStoreFormatsBefore.front()) + "\" to \"" +
                      std::string(kStoreFormat) + "\"; run the version of Muster that wrote it");
 }
@@ -56,10 +56,10 @@ struct StoreMarker {
                                                             const std::string& node) {
   if (marker.cluster == cluster && marker.node == node) return {};
   return crdt::Error("the store in " + dir + " belongs to peer " + marker.node + " of cluster " +
-                     marker.cluster + ", the configuration is for peer " + node + " of cluster " +
-                     cluster + "; a peer keeps its name, and what its store holds may be nowhere " +
-                     "else: where this is that peer, put its name back, else set data_dir to " +
-                     node + "'s own place");
+                     marker.cluster + ", but the configuration is for peer " + node +
+                     " of cluster " + cluster +
+                     "; a peer cannot be renamed, so restore the original name, or set " +
+                     "data_dir to another directory");
 }
 
 }  // namespace node

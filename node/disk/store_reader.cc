@@ -29,9 +29,9 @@ crdt::Result<std::unique_ptr<StoreReader>> StoreReader::open(const std::string& 
     if (!whole) return whole.error();
     if (*whole && opened) return reader;
     if (*whole && reader->snapshot_->live()) {
-      return crdt::Error(opened.error().message +
-                         ". The peer that runs looks at it every ten minutes and writes anew what "
-                         "its disk has altered: try again then");
+      return crdt::Error(
+          opened.error().message +
+          "; the running peer repairs its journal every ten minutes, so try again later");
     }
     if (*whole) return opened.error();
     if (attempt == kAttempts) {

@@ -214,14 +214,13 @@ void Driver::probe(const crdt::Now& now) {
   if (!store_.commit()) return;
   drop_replica();
   build(now, Replica::Mode::kReadWrite);
-  if (!read_only()) notify(Level::kInfo, "the store can be written again: changes are accepted");
+  if (!read_only()) notify(Level::kInfo, "the store is writable again; changes are accepted");
 }
 
 void Driver::recover(const crdt::Now& now, const CommitError& error) {
   const bool full = error.kind == CommitFailure::kDiskFull;
-  notify(Level::kError, std::string("a commit failed, ") +
-                            (full ? "nothing of it is stored: "
-                                  : "and whether any of it is stored is not known: ") +
+  notify(Level::kError, std::string("a commit failed ") +
+                            (full ? "and was not stored: " : "and may or may not be stored: ") +
                             error.message);
   if (crdt::planted(crdt::Bug::kMemoryKept)) return batch_.clear();
   std::erase_if(batch_, [](const Event& event) { return !is_about_an_exchange(event); });

@@ -141,7 +141,7 @@ TEST_F(LmdbStoreTest, KeepsItsFilesToItsUser) {
 TEST_F(LmdbStoreTest, RefusesToOpenTwiceAndSaysWhoHasIt) {
   const auto store = open();
   EXPECT_THAT(refusal(), AllOf(HasSubstr("already open in process " + std::to_string(::getpid())),
-                               HasSubstr("stop that one first")));
+                               HasSubstr("stop that process")));
 }
 
 TEST_F(LmdbStoreTest, RefusesAStoreOfAnotherNodeOrCluster) {
@@ -195,7 +195,7 @@ TEST_F(LmdbStoreTest, RefusesAFileThatIsNoStore) {
 TEST_F(LmdbStoreTest, RefusesAFileThatWasCutShort) {
   fill();
   fs::resize_file(data(), fs::file_size(data()) / 2);
-  EXPECT_THAT(refusal(), HasSubstr("cut short"));
+  EXPECT_THAT(refusal(), HasSubstr("truncated"));
 }
 
 // LMDB itself would end with a signal on most of these.
@@ -245,7 +245,7 @@ TEST_F(LmdbStoreTest, ADamagedStoreIsPutAsideWherePeersCanFillANewOne) {
     });
     EXPECT_THAT(rows, testing::ElementsAre(crdt::keyspace::catching_up()));
     EXPECT_EQ(fs::file_size(options.dir + "/" + name), size / 2);
-    EXPECT_THAT(told.back(), AllOf(HasSubstr("cut short"), HasSubstr(name)));
+    EXPECT_THAT(told.back(), AllOf(HasSubstr("truncated"), HasSubstr(name)));
     // What waited in its journal belongs to it, and is named with it.
     EXPECT_FALSE(fs::exists(options.dir + "/" + journal));
     const std::string file = (name + ".").append(journal);
