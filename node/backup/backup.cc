@@ -10,6 +10,7 @@
 #include "crdt/base/checksum.h"
 #include "crdt/repository/keyspace.h"
 #include "crdt/repository/repository.h"
+#include "node/core/display_text.h"
 #include "node/disk/store_reader.h"
 #include "node/os/clock.h"
 
@@ -22,19 +23,19 @@ constexpr std::uint64_t kLookEveryBytes = 1 << 20;
 // Keeps to a rate, and to the room that the peer needs.
 class Pace {
  public:
-  Pace(const BackupOptions& options, const NewFile& file)
+  Pace(const BackupOptions& options, int descriptor)
       : rate_(options.bytes_per_second),
-        file_(file),
-        shared_(same_disk(file, options.dir)),
+        descriptor_(descriptor),
+        shared_(same_disk(descriptor, options.dir)),
         began_(read_clock().steady) {}
 
   crdt::Result<void> reached(std::uint64_t bytes) {
     if (bytes < next_look_) return {};
     next_look_ = bytes + kLookEveryBytes;
     if (shared_ && free_bytes() < kBackupLeavesFreeBytes) {
-      return crdt::Error("less than " + std::to_string(kBackupLeavesFreeBytes >> 20) +
-                         " MiB is free on the disk that the peer stores to, which it needs; "
-                         "nothing is left of the backup, choose another disk");
+      return crdt::Error(
+          "less than " + std::to_string(kBackupLeavesFreeBytes >> 20) +
+          " MiB is free on the peer's disk, so the backup was stopped; write it to another disk");
     }
     if (rate_ == 0) return {};
     const auto due = began_ + std::chrono::microseconds(bytes * 1'000'000 / rate_);
@@ -43,21 +44,21 @@ class Pace {
   }
 
  private:
-  static bool same_disk(const NewFile& file, const std::string& dir) {
+  static bool same_disk(int descriptor, const std::string& dir) {
     struct stat first {};
     struct stat second {};
-    return ::fstat(file.descriptor(), &first) == 0 && ::stat(dir.c_str(), &second) == 0 &&
+    return ::fstat(descriptor, &first) == 0 && ::stat(dir.c_str(), &second) == 0 &&
            first.st_dev == second.st_dev;
   }
 
   [[nodiscard]] std::uint64_t free_bytes() const {
     struct statvfs disk {};
-    if (::fstatvfs(file_.descriptor(), &disk) != 0) return ~std::uint64_t{0};
+    if (::fstatvfs(descriptor_, &disk) != 0) return ~std::uint64_t{0};
     return std::uint64_t{disk.f_bavail} * disk.f_frsize;
   }
 
   std::uint64_t rate_;
-  const NewFile& file_;
+  int descriptor_;
   bool shared_;
   crdt::Instant began_;
   std::uint64_t next_look_ = 0;
@@ -66,6 +67,10 @@ class Pace {
 // What carries a checksum of its own; the others are the log's runs, or somebody else's to judge.
 bool is_sealed(crdt::BytesView key) {
   return key.front() == 'd' || key.front() == 'r' || key.front() == 'l';
+}
+
+crdt::Error unsound(const std::string& reason) {
+  return crdt::Error("the backup would be incomplete, because " + reason);
 }
 
 crdt::Result<BackupHeader> header_of(const LmdbSnapshot& snapshot, crdt::Transaction& txn) {
@@ -100,25 +105,32 @@ crdt::Result<void> copy(crdt::Transaction& txn, BackupWriter& writer, Pace& pace
 
 }  // namespace
 
-crdt::Result<BackupReport> write_backup(NewFile& file, const BackupOptions& options,
+crdt::Result<BackupReport> write_backup(BackupOutput& output, const BackupOptions& options,
                                         const OnProgress& on_progress) {
   auto reader = StoreReader::open(options.dir);
   if (!reader) return reader.error();
   const LmdbSnapshot& snapshot = (*reader)->snapshot();
   crdt::Transaction& txn = (*reader)->begin();
+  if (options.require_sound) {
+    if (const auto sound = options.require_sound(txn); !sound)
+      return unsound(sound.error().message);
+  }
   BackupReport report;
   auto header = header_of(snapshot, txn);
   if (!header) return header.error();
   report.header = *header;
   report.catching_up = txn.get(crdt::keyspace::catching_up()).has_value();
   report.live = snapshot.live();
-  BackupWriter writer(file);
+  BackupWriter writer(output);
   if (const auto begun = writer.begin(*header); !begun) return begun.error();
-  Pace pace(options, file);
+  Pace pace(options, output.descriptor());
   const std::uint64_t total = snapshot.rows();
   const auto copied = copy(txn, writer, pace, report, on_progress, total);
   if (!copied) return copied.error();
   if (const auto read = (*reader)->end(); !read) return read.error();
+  if (options.require_sound && report.damaged > 0) {
+    return unsound("the store has " + plural(report.damaged, "corrupt value"));
+  }
   if (const auto finished = writer.finish(); !finished) return finished.error();
   report.rows = writer.rows();
   report.bytes = writer.bytes();

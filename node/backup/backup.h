@@ -11,12 +11,14 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 
 #include "crdt/base/result.h"
 #include "gossip/crypto/signing_keys.h"
 #include "node/backup/file.h"
+#include "node/backup/token_check.h"
 
 namespace node {
 
@@ -30,9 +32,14 @@ using OnProgress = std::function<void(const CopyProgress&)>;
 // Of a target on the same disk as the store: a backup must not close the peer's write path.
 inline constexpr std::uint64_t kBackupLeavesFreeBytes = std::uint64_t{256} << 20;
 
+// A tenth of what a plain disk writes, so that requests are hardly delayed.
+inline constexpr std::uint64_t kBackupBytesPerSecond = 50'000'000;
+
 struct BackupOptions {
   std::string dir;                     // The peer's data_dir.
   std::uint64_t bytes_per_second = 0;  // 0: as fast as the disk allows.
+  // If set, the backup fails unless this accepts the snapshot and every checksum is right.
+  std::function<crdt::Result<void>(crdt::Transaction&)> require_sound{};
 };
 
 struct BackupReport {
@@ -44,8 +51,9 @@ struct BackupReport {
   bool catching_up = false;   // Its store was: the copy may be far older than its date.
 };
 
-// REQUIRES an open file, and finishes it.
-[[nodiscard]] crdt::Result<BackupReport> write_backup(NewFile& file, const BackupOptions& options,
+// Finishes `output` only if it succeeds.
+[[nodiscard]] crdt::Result<BackupReport> write_backup(BackupOutput& output,
+                                                      const BackupOptions& options,
                                                       const OnProgress& on_progress);
 
 struct RestoreOptions {
@@ -54,12 +62,19 @@ struct RestoreOptions {
   std::string cluster;  // Where not empty, a backup of another cluster is refused,
   // and where these are not, one of a cluster of the same name that has others.
   std::set<gossip::VerifyKey> operators{};
+  // If set, a backup is refused if it has OAuth tokens and this secret decrypts none of them.
+  std::optional<crdt::Bytes> cluster_secret{};
+  bool accept = false;  // The store serves without first catching up with another peer.
 };
 
 struct RestoreReport {
   BackupSummary summary;
   std::string node;
+  TokenCount tokens;
 };
+
+// Fails if `dir` already holds a store.
+[[nodiscard]] crdt::Result<void> check_no_store(const std::string& dir);
 
 [[nodiscard]] crdt::Result<RestoreReport> restore_backup(const NamedFile& file,
                                                          const RestoreOptions& options,

@@ -1,16 +1,18 @@
 #include "node/backup/export.h"
 
-#include <cerrno>
-#include <cstring>
-#include <iostream>
+#include <algorithm>
 #include <optional>
 #include <utility>
 
+#include "crdt/repository/keyspace.h"
 #include "gossip/roster/roster.h"
+#include "node/backup/export_lines.h"
 #include "node/backup/export_seal.h"
 #include "node/backup/file.h"
 #include "node/config/membership_file.h"
+#include "node/core/display_text.h"
 #include "node/disk/journal_file.h"
+#include "node/disk/lmdb_create.h"
 #include "node/disk/lmdb_snapshot.h"
 #include "node/disk/lmdb_store.h"
 #include "node/disk/store_reader.h"
@@ -27,24 +29,22 @@ constexpr std::uint64_t kLinesPerCommit = 256;
 constexpr std::uint64_t kFaultsNamed = 5;  // Beyond them the file is something else altogether.
 constexpr std::uint64_t kTellEvery = 1'000;
 
-// Lines in a new file, or on stdout.
+// Appends a checksum to each line, and buffers the lines for the output.
 class Sheet {
  public:
-  explicit Sheet(NewFile* file) : file_(file) {}
+  explicit Sheet(BackupOutput& output) : output_(output) {}
 
   crdt::Result<void> add(std::string line) {
     line = seal_.seal(std::move(line)) + '\n';
     bytes_ += line.size();
-    if (file_ == nullptr) return std::cout << line ? crdt::Result<void>() : failed();
     held_ += line;
     return held_.size() < kWriteBytes ? crdt::Result<void>()
-                                      : file_->write(std::exchange(held_, {}));
+                                      : output_.write(std::exchange(held_, {}));
   }
 
   crdt::Result<void> finish() {
-    if (file_ == nullptr) return std::cout.flush() ? crdt::Result<void>() : failed();
-    if (const auto written = file_->write(held_); !written) return written;
-    return file_->finish();
+    if (const auto written = output_.write(held_); !written) return written;
+    return output_.finish();
   }
 
   [[nodiscard]] std::uint64_t bytes() const { return bytes_; }
@@ -52,11 +52,7 @@ class Sheet {
  private:
   static constexpr std::size_t kWriteBytes = 1 << 20;
 
-  [[nodiscard]] static crdt::Error failed() {
-    return crdt::Error(std::string("cannot write to stdout: ") + std::strerror(errno));
-  }
-
-  NewFile* file_;
+  BackupOutput& output_;
   std::string held_;
   ExportSeal seal_;
   std::uint64_t bytes_ = 0;
@@ -97,15 +93,14 @@ class Judge {
   Judge(std::string cluster, Edited edited) : cluster_(std::move(cluster)), edited_(edited) {}
 
   void take(std::uint64_t number, const std::string& text) {
-    last_ = number;
+    const bool first = std::exchange(last_, number) == 0;
     const bool sealed = seal_.holds(text);
     auto line = parse_export(std::string_view(text));
     auto* head = line ? std::get_if<ExportHead>(&*line) : nullptr;
-    const bool backup = number == 1 && text + '\n' == kBackupMagic;
-    if (backup || (number == 1 && line && head == nullptr)) return no_export(text);
+    if (first && head == nullptr && (line || !text.starts_with('{'))) return no_export(text);
     if (!line) return fault(number, line.error().message);
-    if (ended_) return fault(number, "something follows the end");
-    if (number > 1 && head != nullptr) return fault(number, "a second head");
+    if (ended_) return fault(number, "data after the end of the export");
+    if (!first && head != nullptr) return fault(number, "a second header");
     if (!sealed && edited_ == Edited::kRefuse && faults_ == 0) return unsealed(number);
     if (head != nullptr) return take(std::move(*head));
     if (std::holds_alternative<ExportEnd>(*line)) {
@@ -117,15 +112,21 @@ class Judge {
 
   [[nodiscard]] bool hopeless() const { return hopeless_ || faults_ == kFaultsNamed; }
 
+  void too_long(std::uint64_t number) {
+    fault(number, "longer than " + size_text(ExportLines::kLineBytesMax));
+    hopeless_ = true;
+  }
+
   crdt::Result<void> verdict(const std::string& name) {
-    if (faults_ == 0 && !ended_) {
-      return crdt::Error("nothing of " + name + " is imported: it was cut short behind line " +
-                         std::to_string(last_) + ", for muster export ends a file with its counts");
+    if (faults_ == 0 && ended_) return {};
+    const std::string failure = "cannot import " + name + ": ";
+    if (faults_ == 0) {
+      return crdt::Error(failure + (last_ == 0
+                                        ? "it is empty"
+                                        : "it is truncated after line " + std::to_string(last_)));
     }
-    if (faults_ == 0) return {};
     const bool cut = !ended_ && !hopeless();
-    return crdt::Error("nothing of " + name + " is imported: " + sentence_ +
-                       (cut ? "; and it was cut short: its end is missing" : ""));
+    return crdt::Error(failure + sentence_ + (cut ? "; the file is also truncated" : ""));
   }
 
   ExportFile file;
@@ -133,24 +134,28 @@ class Judge {
  private:
   void take(ExportHead head) {
     if (!cluster_.empty() && head.cluster != cluster_) {
-      fault(1, "it is of the cluster " + head.cluster + ", this peer is of " + cluster_ +
-                   "; with --channels-only its channels and their events can be taken");
+      fault(last_, "the export is from cluster " + head.cluster + ", but this peer is in " +
+                       cluster_ + "; use --channels-only to import its channels and their events");
     }
     file.head = std::move(head);
   }
 
   void no_export(const std::string& first_line) {
-    fault(1, first_line + '\n' == kBackupMagic
-                 ? "this is a backup, not an export; muster restore makes a store of it"
-                 : "the file does not begin as muster export begins one");
+    if (first_line + '\n' == kBackupMagic) {
+      fault(last_, "this is a backup, not an export; use muster restore");
+    } else if (first_line.starts_with("\x1f\x8b")) {
+      fault(last_, "the file is compressed; use zcat FILE | muster import -");
+    } else {
+      fault(last_, "expected the header that muster export writes");
+    }
     hopeless_ = true;
   }
 
   void unsealed(std::uint64_t number) {
-    fault(number,
-          "its sum does not fit: it, or a line that stood before it, is not as muster export wrote "
-          "it. (A file that was edited on purpose takes --hand-edited; muster import --help says "
-          "what that can break)");
+    fault(
+        number,
+        "wrong checksum; this line was changed, or one before it was removed. To import an edited "
+        "file, read about --hand-edited in muster import --help");
     hopeless_ = true;  // So are all the others, and for the same reason.
   }
 
@@ -181,16 +186,20 @@ bool is_of_channel(const std::string& text) {
   return kind == kTimelineKind || kind == kRequestKind;
 }
 
-// Of the store that is there; of the one to be made where there is none.
-crdt::Result<LmdbStore::Options> store_options(const StorePlace& place) {
+// Describes the existing store, or else the one to create.
+crdt::Result<LmdbStore::Options> store_options(const StorePlace& place, const NamedFile& file) {
+  // Pages are at least half full, and a row is smaller than its line.
+  const auto bytes = std::max<std::streamoff>(file.from_start().seekg(0, std::ios::end).tellg(), 0);
   LmdbStore::Options options;
+  options.map_bytes =
+      map_bytes_for(place.data_dir + "/data.mdb", 2 * static_cast<std::uint64_t>(bytes));
   options.dir = place.data_dir;
   options.cluster = place.cluster;
   options.node = place.node;
   if (!is_taken(place.data_dir + "/data.mdb")) {
     if (!place.node.empty()) return options;
     return crdt::Error("there is no store in " + place.data_dir +
-                       "; where its peer never ran, name its configuration with --config");
+                       "; to create one, use --config instead of --data");
   }
   const auto snapshot = LmdbSnapshot::open(place.data_dir);
   if (!snapshot) return snapshot.error();
@@ -215,24 +224,24 @@ crdt::Result<void> judge_members(const NamedFile& file, const StorePlace& place)
     if (record == nullptr || !gossip::Roster::concerns(*record)) return crdt::Result<void>();
     const auto fault =
         place.cluster.empty()
-            ? "it says who belongs to the cluster, which only the peer's configuration can judge: "
-              "name that with --config"
+            ? "roster entries can only be verified with the peer's configuration; use --config"
             : roster.judge(*record);
     if (!fault) return crdt::Result<void>();
     return crdt::Result<void>(
-        crdt::Error(*fault + "; nothing was imported. --channels-only takes the rest"));
+        crdt::Error(*fault + "; nothing was imported. Use --channels-only to skip the roster"));
   });
 }
 
 }  // namespace
 
-crdt::Result<ExportReport> write_export(const std::string& dir, NewFile* file,
+crdt::Result<ExportReport> write_export(const std::string& dir, BackupOutput& output,
                                         const OnProgress& on_progress) {
   auto reader = StoreReader::open(dir);
   if (!reader) return reader.error();
   crdt::Transaction& txn = (*reader)->begin();
   const StoreMarker& marker = (*reader)->snapshot().marker();
-  Sheet sheet(file);
+  const bool catching_up = txn.get(crdt::keyspace::catching_up()).has_value();
+  Sheet sheet(output);
   const ExportHead head{marker.cluster, marker.node, utc_text(read_clock().wall)};
   if (const auto added = sheet.add(to_line(head)); !added) return added.error();
   const auto counts = export_all(txn, sheet, (*reader)->snapshot().rows(), on_progress);
@@ -240,38 +249,34 @@ crdt::Result<ExportReport> write_export(const std::string& dir, NewFile* file,
   if (const auto read = (*reader)->end(); !read) return read.error();
   if (const auto added = sheet.add(to_line(*counts)); !added) return added.error();
   if (const auto finished = sheet.finish(); !finished) return finished.error();
-  return ExportReport{*counts, sheet.bytes()};
+  return ExportReport{*counts, sheet.bytes(), catching_up};
 }
 
 crdt::Result<ExportFile> check_export(const NamedFile& file, const std::string& cluster,
                                       Edited edited) {
-  std::istream& in = file.from_start();
+  ExportLines lines(file.from_start());
   Judge judge(cluster, edited);
-  std::string line;
-  for (std::uint64_t number = 1; !judge.hopeless() && std::getline(in, line); ++number) {
-    judge.file.bytes += line.size() + 1;
-    judge.take(number, line);
-  }
+  for (std::string line; !judge.hopeless() && lines.next(line);) judge.take(lines.number(), line);
+  if (lines.too_long()) judge.too_long(lines.number());
   if (const auto sound = judge.verdict(file.name); !sound) return sound.error();
   return std::move(judge.file);
 }
 
 crdt::Result<void> scan_export(const NamedFile& file, Taken taken, const VisitLine& visit) {
-  std::istream& in = file.from_start();
-  std::string line;
+  ExportLines lines(file.from_start());
   std::string held;
-  std::uint64_t number = 0;
-  while (std::getline(in, line)) {
-    // Neither the first line nor the last one.
-    if (++number > 2 && (taken == Taken::kAll || is_of_channel(held))) {
-      if (const auto visited = visit(number - 1, held); !visited) {
-        return crdt::Error("line " + std::to_string(number - 1) + " of " + file.name + ": " +
-                           visited.error().message);
-      }
-    }
-    held.swap(line);
+  if (!lines.next(held) || !lines.next(held)) {  // Skips the header.
+    return crdt::Error(file.name + " changed while it was being read");
   }
-  if (number < 2) return crdt::Error(file.name + " cannot be read twice: give a file, not a pipe");
+  std::uint64_t number = lines.number();
+  // A line is visited when the next one has been read, which leaves out the last.
+  for (std::string line; lines.next(line); held.swap(line), number = lines.number()) {
+    if (taken == Taken::kChannels && !is_of_channel(held)) continue;
+    if (const auto visited = visit(number, held); !visited) {
+      return crdt::Error("line " + std::to_string(number) + " of " + file.name + ": " +
+                         visited.error().message);
+    }
+  }
   return {};
 }
 
@@ -281,7 +286,7 @@ crdt::Result<ImportReport> import_into_store(const NamedFile& file, Taken taken,
   if (taken == Taken::kAll) {
     if (const auto own = judge_members(file, place); !own) return own.error();
   }
-  const auto options = store_options(place);
+  const auto options = store_options(place, file);
   if (!options) return options.error();
   if (const auto entered = enter_dir(place.data_dir); !entered) return entered.error();
   auto lmdb = LmdbStore::open(*options);

@@ -22,10 +22,11 @@ namespace node {
 struct ExportReport {
   ExportEnd counts;
   std::uint64_t bytes = 0;
+  bool catching_up = false;  // The store may lack changes that other peers have.
 };
 
-// To `file`, which is open, and finishes it; to stdout where there is none.
-[[nodiscard]] crdt::Result<ExportReport> write_export(const std::string& dir, NewFile* file,
+// Finishes `output` only if it succeeds.
+[[nodiscard]] crdt::Result<ExportReport> write_export(const std::string& dir, BackupOutput& output,
                                                       const OnProgress& on_progress);
 
 // Whether sums and counts must be as write_export() left them. A document that was edited keeps the
@@ -38,7 +39,6 @@ enum class Edited { kRefuse, kTake };
 struct ExportFile {
   ExportHead head;
   ExportEnd counts;
-  std::uint64_t bytes = 0;
 };
 [[nodiscard]] crdt::Result<ExportFile> check_export(const NamedFile& file,
                                                     const std::string& cluster,

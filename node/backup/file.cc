@@ -43,7 +43,7 @@ crdt::Result<BackupHeader> header_of(crdt::BytesView text) {
     header.digest.hash = json.at("state_hash");
     return header;
   } catch (const nlohmann::json::exception&) {
-    return crdt::Error("was altered: its header makes no sense");
+    return crdt::Error("is corrupt: its header is invalid");
   }
 }
 
@@ -66,15 +66,15 @@ class Reader {
   crdt::Result<BackupSummary> read() {
     if (const auto first = take(kBackupMagic.size()); first != kBackupMagic) {
       return crdt::Error(first.starts_with('{')
-                             ? "is no backup but JSON; muster import takes what muster export wrote"
-                             : "is no backup that this program reads");
+                             ? "is JSON, not a backup; to load an export, use muster import"
+                             : "is not a backup that this version of Muster can read");
     }
     absorb(hash_, bytes_);
     while (true) {
       const crdt::Bytes head(take(kFrameHeadBytes));
       if (head.size() != kFrameHeadBytes) return cut_short();
       const std::uint64_t size = crdt::from_big_endian(crdt::BytesView(head).substr(1));
-      if (size > kFrameBytesMax) return crdt::Error("was altered: a part of it is too long");
+      if (size > kFrameBytesMax) return crdt::Error("is corrupt: a frame is too long");
       if (take(size).size() != size) return cut_short();
       if (head.front() == kEnd) return end();
       absorb(hash_, head);
@@ -84,7 +84,7 @@ class Reader {
   }
 
  private:
-  static crdt::Error cut_short() { return crdt::Error("was cut short"); }
+  static crdt::Error cut_short() { return crdt::Error("is truncated"); }
 
   crdt::BytesView take(std::size_t size) {
     bytes_.resize(size);
@@ -102,7 +102,7 @@ class Reader {
       summary_.header = std::move(*header);
       return {};
     }
-    if (kind != kBlock || !headed_) return crdt::Error("was altered: its parts are out of order");
+    if (kind != kBlock || !headed_) return crdt::Error("is corrupt: its frames are out of order");
     return block();
   }
 
@@ -114,12 +114,12 @@ class Reader {
       const crdt::BytesView rest = in.octets(in.varint());
       const crdt::BytesView value = in.octets(in.varint());
       if (in.bad() || shared > key.size() || shared + rest.size() > kStoreKeyBytesMax) {
-        return crdt::Error("was altered: a row of it makes no sense");
+        return crdt::Error("is corrupt: a row is invalid");
       }
       key.resize(shared);
       key += rest;
       if (key.empty() || key.front() == '\0' || key <= last_) {
-        return crdt::Error("was altered: its rows are out of order");
+        return crdt::Error("is corrupt: its rows are out of order");
       }
       ++summary_.rows;
       if (const auto taken = visit_(key, value); !taken) return taken.error();
@@ -134,10 +134,10 @@ class Reader {
     summary_.checksum = checksum_of(hash_);
     const bool same = in.octets(kChecksumBytes) == summary_.checksum && in.at_end();
     if (!same || !headed_ || rows != summary_.rows) {
-      return crdt::Error("was altered: its checksum is wrong");
+      return crdt::Error("is corrupt: its checksum is wrong");
     }
     if (in_.peek() != std::ifstream::traits_type::eof()) {
-      return crdt::Error("was altered: something follows its end");
+      return crdt::Error("is corrupt: it has data after its end");
     }
     return std::move(summary_);
   }
@@ -153,10 +153,15 @@ class Reader {
 
 }  // namespace
 
+crdt::Result<void> BackupWriter::write(crdt::BytesView bytes) {
+  bytes_ += bytes.size();
+  return output_.write(bytes);
+}
+
 crdt::Result<void> BackupWriter::begin(const BackupHeader& header) {
   crypto_generichash_init(&hash_, nullptr, 0, kChecksumBytes);
   absorb(hash_, kBackupMagic);
-  if (const auto written = file_.write(kBackupMagic); !written) return written;
+  if (const auto written = write(kBackupMagic); !written) return written;
   return frame(kHeader, json_of(header));
 }
 
@@ -181,8 +186,8 @@ crdt::Result<void> BackupWriter::frame(char kind, crdt::BytesView payload) {
     absorb(hash_, head);
     absorb(hash_, payload);
   }
-  if (const auto written = file_.write(head); !written) return written;
-  return file_.write(payload);
+  if (const auto written = write(head); !written) return written;
+  return write(payload);
 }
 
 crdt::Result<void> BackupWriter::finish() {
@@ -191,7 +196,7 @@ crdt::Result<void> BackupWriter::finish() {
   }
   const crdt::Bytes end = crdt::big_endian(rows_) + checksum_of(hash_);
   if (const auto written = frame(kEnd, end); !written) return written;
-  return file_.finish();
+  return output_.finish();
 }
 
 crdt::Result<BackupSummary> read_backup(const NamedFile& file, const VisitRow& visit) {

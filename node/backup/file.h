@@ -19,8 +19,8 @@
 #include "crdt/base/byte_io.h"
 #include "crdt/base/result.h"
 #include "crdt/repository/log_row.h"
+#include "node/backup/output.h"
 #include "node/os/named_file.h"
-#include "node/os/new_file.h"
 
 namespace node {
 
@@ -39,22 +39,24 @@ class BackupWriter {
  public:
   static constexpr std::size_t kBlockBytes = 256 << 10;
 
-  // REQUIRES an open file, which outlives this.
-  explicit BackupWriter(NewFile& file) : file_(file) {}
+  // `output` must outlive the writer.
+  explicit BackupWriter(BackupOutput& output) : output_(output) {}
 
   [[nodiscard]] crdt::Result<void> begin(const BackupHeader& header);
   // REQUIRES keys that ascend.
   [[nodiscard]] crdt::Result<void> add(crdt::BytesView key, crdt::BytesView value);
   [[nodiscard]] crdt::Result<void> finish();
 
-  [[nodiscard]] std::uint64_t bytes() const { return file_.bytes(); }  // Written so far.
+  [[nodiscard]] std::uint64_t bytes() const { return bytes_; }  // Written so far.
   [[nodiscard]] std::uint64_t rows() const { return rows_; }
 
  private:
   [[nodiscard]] crdt::Result<void> frame(char kind, crdt::BytesView payload);
   [[nodiscard]] crdt::Result<void> flush_block();
+  [[nodiscard]] crdt::Result<void> write(crdt::BytesView bytes);
 
-  NewFile& file_;
+  BackupOutput& output_;
+  std::uint64_t bytes_ = 0;
   crypto_generichash_state hash_{};
   crdt::ByteWriter block_;
   crdt::Bytes last_key_;  // In the open block.

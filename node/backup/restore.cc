@@ -18,10 +18,9 @@
 namespace node {
 namespace {
 
-// LMDB's pages are at least half full where rows are appended in order.
-constexpr std::uint64_t kMapPerFileByte = 4;
-constexpr std::uint64_t kMapBytesMin = std::uint64_t{64} << 20;
-constexpr std::uint64_t kRowsPerTransaction = 10'000;  // Bounds the dirty pages it holds.
+// These bound the dirty pages of a transaction.
+constexpr std::uint64_t kRowsPerTransaction = 10'000;
+constexpr std::uint64_t kBytesPerTransaction = 16 << 20;
 constexpr std::uint64_t kTellEveryRows = 10'000;
 
 // A data file under a name that no node opens, until it is published.
@@ -35,10 +34,10 @@ class NewStore {
   NewStore(const NewStore&) = delete;
   NewStore& operator=(const NewStore&) = delete;
 
-  int open(std::uint64_t map_bytes) {
+  int open() {
     ::unlink(path_.c_str());  // An earlier attempt's.
     int code = mdb_env_create(&environment_);
-    if (code == 0) code = mdb_env_set_mapsize(environment_, map_bytes);
+    if (code == 0) code = mdb_env_set_mapsize(environment_, map_bytes_for(path_));
     // NOSYNC: finish() syncs once. NOLOCK: nobody else knows this name.
     const unsigned flags = MDB_NOSUBDIR | MDB_NOLOCK | MDB_NOSYNC;
     if (code == 0) code = mdb_env_open(environment_, path_.c_str(), flags, 0600);
@@ -50,8 +49,11 @@ class NewStore {
     MDB_val name{key.size(), const_cast<char*>(key.data())};
     MDB_val content{value.size(), const_cast<char*>(value.data())};
     int code = mdb_put(transaction_, database_, &name, &content, append ? MDB_APPEND : 0);
-    if (code != 0 || ++rows_ % kRowsPerTransaction != 0) return code;
+    bytes_ += key.size() + value.size();
+    if (code != 0 || (++rows_ < kRowsPerTransaction && bytes_ < kBytesPerTransaction)) return code;
+    rows_ = bytes_ = 0;
     code = mdb_txn_commit(std::exchange(transaction_, nullptr));
+    if (code == 0) code = mdb_env_set_mapsize(environment_, map_bytes_for(path_));
     return code == 0 ? begin() : code;
   }
 
@@ -79,21 +81,13 @@ class NewStore {
   MDB_env* environment_ = nullptr;
   MDB_txn* transaction_ = nullptr;
   MDB_dbi database_ = 0;
-  std::uint64_t rows_ = 0;
+  std::uint64_t rows_ = 0;   // In the open transaction.
+  std::uint64_t bytes_ = 0;  // Of those rows.
 };
 
 crdt::Error failed(const std::string& dir, int code) {
-  return crdt::Error("cannot make a store in " + dir + ": " + mdb_strerror(code) +
-                     "; nothing is left of it");
-}
-
-// Whoever moves the store of a peer away that runs has it write on to where nobody looks.
-crdt::Result<void> refuse_store(const std::string& dir) {
-  std::error_code error;
-  if (!std::filesystem::exists(dir + "/data.mdb", error)) return {};
-  if (const auto lock = DirLock::acquire(dir); !lock) return lock.error();
-  return crdt::Error("there is a store in " + dir +
-                     " already; it stays as it is. Move it away, or restore to another place");
+  return crdt::Error("cannot create a store in " + dir + ": " + mdb_strerror(code) +
+                     "; nothing was restored");
 }
 
 // Who belongs to the cluster that a backup is of, by the word of given operators.
@@ -119,12 +113,14 @@ class Members {
   bool any_ = false;
 };
 
-crdt::Result<BackupSummary> verify(const NamedFile& file, const RestoreOptions& options) {
+crdt::Result<BackupSummary> verify(const NamedFile& file, const RestoreOptions& options,
+                                   TokenCheck& tokens) {
   Members members(options);
   auto summary = read_backup(file, [&](crdt::BytesView key, crdt::BytesView value) {
     if (!options.operators.empty()) members.read(key, value);
+    tokens.read(key, value);
     if (crdt::keyspace::travels(key)) return crdt::Result<void>();
-    return crdt::Result<void>(crdt::Error("holds what belongs into no backup"));
+    return crdt::Result<void>(crdt::Error("is corrupt: it has a row that backups never contain"));
   });
   if (!summary) return summary;
   const BackupHeader& header = summary->header;
@@ -132,18 +128,15 @@ crdt::Result<BackupSummary> verify(const NamedFile& file, const RestoreOptions& 
     return ours.error();
   }
   if (!options.cluster.empty() && options.cluster != header.cluster) {
-    return crdt::Error(file.name + " is of the cluster " + header.cluster +
-                       ", the configuration is for " + options.cluster +
-                       "; peers of two clusters never link");
+    return crdt::Error(file.name + " is from cluster " + header.cluster +
+                       ", but the configuration is for cluster " + options.cluster);
   }
   if (members.are_others()) {
     return crdt::Error(
-        file.name + " is of another cluster that is called " + header.cluster +
-        ", too: none of its members is there by the word of this one's operators. "
-        "Where this cluster was founded anew, or its operators were replaced since, take its "
-        "channels alone: muster restore FILE --data EMPTY-FOLDER, muster export --data "
-        "EMPTY-FOLDER --to channels.jsonl, then muster import channels.jsonl --channels-only "
-        "--config FILE. Settings and who was granted what are not among them");
+        file.name + " is from another cluster named " + header.cluster +
+        ": this cluster's operator keys signed none of its members. To recover that cluster, put "
+        "its membership file back. To copy only its channels, run muster restore FILE --data "
+        "EMPTY-DIR, then muster export --data EMPTY-DIR | muster import - --channels-only");
   }
   return summary;
 }
@@ -152,8 +145,7 @@ crdt::Result<void> build(const NamedFile& file, const RestoreOptions& options,
                          const BackupSummary& seen, const std::string& node,
                          const OnProgress& on_progress) {
   NewStore store(options.dir + "/data.mdb.restoring");
-  const std::uint64_t map = (kMapBytesMin + kMapPerFileByte * seen.bytes) / kMapAlign * kMapAlign;
-  if (const int code = store.open(map)) return failed(options.dir, code);
+  if (const int code = store.open()) return failed(options.dir, code);
   const StoreMarker marker{std::string(kStoreFormat), seen.header.cluster, node};
   if (const int code = store.put(kMarkerKey, encode(marker), true)) {
     return failed(options.dir, code);
@@ -169,10 +161,11 @@ crdt::Result<void> build(const NamedFile& file, const RestoreOptions& options,
   });
   if (!again) return again.error();
   if (again->checksum != seen.checksum) {
-    return crdt::Error(file.name + " changed while it was read; nothing is restored");
+    return crdt::Error(file.name + " changed while it was being read; nothing was restored");
   }
   const crdt::Bytes why = "it was restored from a backup of " + seen.header.made_at;
-  int code = store.put(crdt::keyspace::catching_up(), crdt::seal_value(why), false);
+  int code =
+      options.accept ? 0 : store.put(crdt::keyspace::catching_up(), crdt::seal_value(why), false);
   if (code == 0) code = store.finish(options.dir + "/data.mdb");
   if (code != 0) return failed(options.dir, code);
   on_progress({seen.rows, seen.rows, progress.bytes});
@@ -181,11 +174,30 @@ crdt::Result<void> build(const NamedFile& file, const RestoreOptions& options,
 
 }  // namespace
 
+crdt::Result<void> check_no_store(const std::string& dir) {
+  std::error_code error;
+  if (!std::filesystem::exists(dir + "/data.mdb", error)) return {};
+  // A running peer would keep writing to a store that is moved away.
+  if (const auto lock = DirLock::acquire(dir); !lock) return lock.error();
+  return crdt::Error("there is a store in " + dir +
+                     " already; move that directory aside, or restore to another one");
+}
+
 crdt::Result<RestoreReport> restore_backup(const NamedFile& file, const RestoreOptions& options,
                                            const OnProgress& on_progress) {
-  if (const auto free = refuse_store(options.dir); !free) return free.error();
-  auto summary = verify(file, options);
+  if (const auto free = check_no_store(options.dir); !free) return free.error();
+  TokenCheck token_check;
+  auto summary = verify(file, options, token_check);
   if (!summary) return summary.error();
+  const TokenCount tokens = token_check.count(options.cluster_secret.value_or(""));
+  if (options.cluster_secret && tokens.stored > 0 && tokens.decrypted == 0) {
+    return crdt::Error(
+        "this peer's cluster secret does not decrypt the Slack OAuth tokens in " + file.name +
+        "; nothing was restored. Put the original secret in the file that "
+        "peers.cluster_secret_file "
+        "names. If it is lost, use --ignore-cluster-secret; every workspace and user must then "
+        "connect again");
+  }
   // Nobody looked at a folder that was missing until now.
   if (const auto entered = enter_dir(options.dir); !entered) return entered.error();
   const auto lock = DirLock::acquire(options.dir);
@@ -193,7 +205,7 @@ crdt::Result<RestoreReport> restore_backup(const NamedFile& file, const RestoreO
   std::string node = options.node.empty() ? summary->header.node : options.node;
   const auto built = build(file, options, *summary, node, on_progress);
   if (!built) return built.error();
-  return RestoreReport{std::move(*summary), std::move(node)};
+  return RestoreReport{std::move(*summary), std::move(node), tokens};
 }
 
 }  // namespace node

@@ -67,7 +67,7 @@ std::string load_key_prefix(ConfigReader& section) {
   return prefix.substr(1);
 }
 
-void load_s3_export(ConfigReader& section, Config& config) {
+void load_s3_export(ConfigReader& section, Config& config, S3BackupConfig& backup) {
   S3ExportConfig target;
   target.bucket = section.trimmed_or("bucket", "");
   target.prefix = load_key_prefix(section);
@@ -79,7 +79,16 @@ void load_s3_export(ConfigReader& section, Config& config) {
     section.fail("bucket", "expected a bucket name of 3 to 63 characters, without s3:// or a path");
   }
   config.log.copied = logs;
+  backup.bucket = target.bucket;
+  backup.folder = target.prefix;
   config.telemetry.s3_export = std::move(target);
+}
+
+void load_s3_backups(ConfigReader& section, const std::string& cluster, S3BackupConfig& backup) {
+  constexpr std::uint64_t kIntervalSecondsMax = 2'592'000;  // 30 days.
+  backup.interval = section.seconds_or("backup_seconds", backup.interval, 0, kIntervalSecondsMax);
+  backup.keep = section.number_or("backup_keep", backup.keep, 1, 10'000);
+  backup.folder += "backups/" + cluster + "/";
 }
 
 void require_for(ConfigReader& section, const char* required,
@@ -101,11 +110,13 @@ void load_s3_section(ConfigReader section, ConfigFiles& files, Config& config) {
   s3.keys.id = section.trimmed_or("access_key_id", "");
   const SecretSource secret = files.source(section, "secret_access_key");
   load_aws_role(section, config.replica.name, s3.role);
-  load_s3_export(section, config);
+  load_s3_export(section, config, s3.backup);
+  load_s3_backups(section, config.replica.gossip.cluster, s3.backup);
   section.refuse_unknown();
 
   require_for(section, "role_arn", {"external_id", "role_seconds", "sts_endpoint"});
-  require_for(section, "bucket", {"prefix", "export_seconds", "export_logs"});
+  require_for(section, "bucket",
+              {"prefix", "export_seconds", "export_logs", "backup_seconds", "backup_keep"});
   if (!is_credential(s3.keys.id)) section.fail("access_key_id", "expected an access key id");
   if (!secret.is_set()) files.fail(secret.key, "expected this or secret_access_key_env");
   files.defer([secret, &files, &s3] { s3.keys.secret = files.require_line(secret); });

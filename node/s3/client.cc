@@ -4,6 +4,14 @@
 
 namespace node {
 
+S3Result<HttpAnswer> check_stored(S3Result<HttpAnswer> result) {
+  // A web console or a catch-all virtual host also answers 200, but stores nothing.
+  if (result && (result->header("etag").empty() || !result->body.empty())) {
+    return S3Failure{"the server did not confirm the upload; check s3.endpoint"};
+  }
+  return result;
+}
+
 crdt::Result<std::unique_ptr<S3Client>> S3Client::open(boost::asio::io_context& io,
                                                        const S3Config& config) {
   const bool tls =
@@ -22,24 +30,22 @@ void S3Client::put(const S3Object& object, std::string content_type, std::string
   request.method = "PUT";
   request.headers.emplace_back("Content-Type", std::move(content_type));
   request.body = std::move(body);
-  send(object, std::move(request), [on_result = std::move(on_result)](S3Result<HttpAnswer> result) {
-    // A web console or a catch-all virtual host also answers 200, but stores nothing.
-    if (result && (result->header("etag").empty() || !result->body.empty())) {
-      return on_result(S3Failure{"the server did not confirm the upload; check s3.endpoint"});
-    }
-    on_result(std::move(result));
-  });
+  send(object, {}, std::move(request),
+       [on_result = std::move(on_result)](S3Result<HttpAnswer> result) {
+         on_result(check_stored(std::move(result)));
+       });
 }
 
 void S3Client::get(const S3Object& object, std::size_t bytes_max, OnResult on_result) {
   WebRequest request;
   request.response_bytes_max = bytes_max;
-  send(object, std::move(request), std::move(on_result));
+  send(object, {}, std::move(request), std::move(on_result));
 }
 
-void S3Client::send(const S3Object& object, WebRequest request, OnResult on_result) {
-  request.url = object_url(config_, object);
-  request.timeout = kTimeout;
+void S3Client::send(const S3Object& object, const S3Query& query, WebRequest request,
+                    OnResult on_result) {
+  request.url = object_url(config_, object, query);
+  request.timeout = kTimeout + std::chrono::seconds(request.body.size() / kUploadBytesPerSecondMin);
   request.repeatable = true;
   credentials_.get([this, request = std::move(request),
                     on_result = std::move(on_result)](const S3Result<AwsKeys>& keys) mutable {
@@ -54,7 +60,7 @@ S3Result<HttpAnswer> S3Client::finish(WebResult result) {
   auto answer = check_aws_response("S3", std::move(result));
   if (answer || !answer.error().stale_keys || config_.role.arn.empty()) return answer;
   credentials_.end_session();
-  return S3Failure{answer.error().message, true, true};
+  return S3Failure{answer.error().message, true, true, answer.error().status};
 }
 
 }  // namespace node

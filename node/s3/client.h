@@ -16,9 +16,14 @@
 
 namespace node {
 
+// Fails unless the store confirmed an uploaded object or part with an ETag.
+[[nodiscard]] S3Result<HttpAnswer> check_stored(S3Result<HttpAnswer> result);
+
 class S3Client {
  public:
   static constexpr std::chrono::seconds kTimeout{60};  // Enough for 20 MB at 3 Mbit/s.
+  // A request with a body gets the time to send it at this rate in addition.
+  static constexpr std::size_t kUploadBytesPerSecondMin = 100'000;
 
   using OnResult = std::function<void(S3Result<HttpAnswer> result)>;
 
@@ -32,10 +37,12 @@ class S3Client {
   // Fails if the object is larger than `bytes_max`.
   void get(const S3Object& object, std::size_t bytes_max, OnResult on_result);
 
+  // Signs and sends any idempotent request. Its URL is replaced.
+  void send(const S3Object& object, const S3Query& query, WebRequest request, OnResult on_result);
+
  private:
   S3Client(boost::asio::io_context& io, const S3Config& config, const TlsTrust& trust);
 
-  void send(const S3Object& object, WebRequest request, OnResult on_result);
   [[nodiscard]] S3Result<HttpAnswer> finish(WebResult result);
 
   const S3Config config_;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <chrono>
+#include <cstdint>
 #include <string>
 
 namespace node {
@@ -22,6 +23,13 @@ struct AwsRole {
   std::chrono::seconds duration{3'600};
 };
 
+struct S3BackupConfig {
+  std::string bucket;                // Empty if none is configured.
+  std::string folder;                // Holds one folder per peer. Ends with a slash.
+  std::chrono::seconds interval{0};  // Zero if backups are not scheduled.
+  std::uint64_t keep = 30;           // A month of daily backups, or over a day of hourly ones.
+};
+
 struct S3Config {
   std::string endpoint;  // A URL without a trailing slash.
   std::string region = "us-east-1";
@@ -30,6 +38,7 @@ struct S3Config {
   std::string proxy;       // "host:port", or empty.
   AwsKeys keys;
   AwsRole role;
+  S3BackupConfig backup{};
 };
 
 }  // namespace node

@@ -3,9 +3,11 @@
 #include <openssl/sha.h>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "crdt/base/bytes.h"
+#include "crdt/base/number_in.h"
 #include "slack/text/ascii.h"
 #include "slack/text/form.h"
 
@@ -25,12 +27,12 @@ bool is_aws_word(std::string_view text) {
 }
 
 // The canonical encoding of Signature Version 4.
-std::string encode_object_key(std::string_view key) {
+std::string aws_encode(std::string_view text, std::string_view literal) {
   constexpr std::string_view kHex = "0123456789ABCDEF";
   std::string out;
-  for (const char c : key) {
+  for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
-    if (is_alphanumeric_or(c, "-._~/")) {
+    if (is_alphanumeric_or(c, literal)) {
       out += c;
     } else {
       out.append({'%', kHex[byte >> 4], kHex[byte & 15]});
@@ -46,15 +48,50 @@ std::string payload_hash(std::string_view body) {
   return crdt::to_hex(digest);
 }
 
-// Returns the text of the first such element without white space, or "". The elements read here
-// have no attributes, and their values need no entities.
-std::string xml_element(std::string_view xml, const std::string& name) {
+// Returns the content of the first such element and advances `xml` past it. The elements read here
+// have no attributes.
+std::optional<std::string_view> take_xml_element(std::string_view& xml, const std::string& name) {
   const std::size_t open = xml.find("<" + name + ">");
-  if (open == std::string_view::npos) return "";
+  if (open == std::string_view::npos) return std::nullopt;
   xml.remove_prefix(open + name.size() + 2);
   const std::size_t close = xml.find("</" + name + ">");
-  if (close == std::string_view::npos) return "";
-  std::string text(xml.substr(0, close));
+  if (close == std::string_view::npos) return std::nullopt;
+  const std::string_view content = xml.substr(0, close);
+  xml.remove_prefix(close);
+  return content;
+}
+
+// Returns the ASCII character that an entity such as "amp" or "#39" stands for, or 0.
+char xml_entity(std::string_view name) {
+  if (name == "amp") return '&';
+  if (name == "lt") return '<';
+  if (name == "gt") return '>';
+  if (name == "quot") return '"';
+  if (name == "apos") return '\'';
+  if (!name.starts_with('#')) return 0;
+  const bool hex = name.starts_with("#x");
+  const auto code = crdt::number_in<unsigned>(name.substr(hex ? 2 : 1), hex ? 16 : 10);
+  return code && *code < 0x80 ? static_cast<char>(*code) : '\0';
+}
+
+// Returns the decoded text of the first such element, or "".
+std::string xml_text(std::string_view xml, const std::string& name) {
+  constexpr std::size_t kEntityBytesMax = 8;
+  std::string_view rest = take_xml_element(xml, name).value_or("");
+  std::string text;
+  while (!rest.empty()) {
+    const std::size_t end = rest.front() == '&' ? rest.substr(0, kEntityBytesMax).find(';') : 0;
+    const bool closed = end > 0 && end != std::string_view::npos;
+    const char decoded = closed ? xml_entity(rest.substr(1, end - 1)) : '\0';
+    text += decoded != 0 ? decoded : rest.front();
+    rest.remove_prefix(decoded != 0 ? end + 1 : 1);
+  }
+  return text;
+}
+
+// Like xml_text(), without white space.
+std::string xml_element(std::string_view xml, const std::string& name) {
+  std::string text = xml_text(xml, name);
   std::erase_if(text, [](char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; });
   return text;
 }
@@ -83,7 +120,7 @@ crdt::Result<S3Object> parse_s3_url(std::string_view url) {
   return object;
 }
 
-std::string object_url(const S3Config& config, const S3Object& object) {
+std::string object_url(const S3Config& config, const S3Object& object, const S3Query& query) {
   const bool is_label = std::ranges::none_of(
       object.bucket, [](char c) { return c == '.' || c == '_' || slack::is_upper(c); });
   std::string url = config.endpoint;
@@ -92,7 +129,13 @@ std::string object_url(const S3Config& config, const S3Object& object) {
   } else {
     url.insert(url.find("//") + 2, object.bucket + ".");
   }
-  return url + "/" + encode_object_key(object.key);
+  url.append("/").append(aws_encode(object.key, "-._~/"));
+  const char* separator = "?";
+  for (const auto& [name, value] : query) {
+    url.append(std::exchange(separator, "&")).append(name);
+    url.append("=").append(aws_encode(value, "-._~"));
+  }
+  return url;
 }
 
 void add_aws_signing(WebRequest& request, std::string_view service, const std::string& region,
@@ -134,6 +177,45 @@ S3Result<AwsKeys> parse_assumed_keys(std::string_view xml) {
   return S3Failure{"the STS response contains no credentials; check s3.sts_endpoint"};
 }
 
+S3Result<S3Page> parse_listing(std::string_view xml) {
+  const S3Failure invalid{"the response is not a list of objects; check the S3 endpoint"};
+  if (xml.find("</ListBucketResult>") == std::string_view::npos) return invalid;
+  S3Page page;
+  if (xml_element(xml, "IsTruncated") == "true") {
+    page.next = xml_text(xml, "NextContinuationToken");
+    if (page.next.empty()) return invalid;
+  }
+  while (const auto entry = take_xml_element(xml, "Contents")) {
+    const auto bytes = crdt::number_in<std::uint64_t>(xml_element(*entry, "Size"));
+    std::string key = xml_text(*entry, "Key");
+    if (!bytes || key.empty()) return invalid;
+    page.entries.push_back({std::move(key), *bytes});
+  }
+  return page;
+}
+
+S3Result<std::string> parse_upload_id(std::string_view xml) {
+  std::string id = xml_element(xml, "UploadId");
+  if (is_credential(id)) return {boost::system::in_place_value, std::move(id)};
+  return S3Failure{"the server did not start the upload; check the S3 endpoint"};
+}
+
+std::string completion_body(const std::vector<std::string>& etags) {
+  std::string xml = "<CompleteMultipartUpload>";
+  for (std::size_t i = 0; i < etags.size(); ++i) {
+    xml.append("<Part><PartNumber>").append(std::to_string(i + 1)).append("</PartNumber><ETag>");
+    xml.append(etags[i]).append("</ETag></Part>");
+  }
+  return xml + "</CompleteMultipartUpload>";
+}
+
+S3Result<void> check_completion(std::string_view xml) {
+  if (xml.find("</CompleteMultipartUploadResult>") != std::string_view::npos) return {};
+  const std::string code = xml_element(xml, "Code");
+  return S3Failure{"S3 did not complete the upload" + (is_aws_word(code) ? " (" + code + ")" : ""),
+                   true};
+}
+
 S3Result<HttpAnswer> check_aws_response(std::string_view service, WebResult result) {
   S3Failure failure{std::string(service)};
   if (!result) {
@@ -143,7 +225,8 @@ S3Result<HttpAnswer> check_aws_response(std::string_view service, WebResult resu
     return failure;
   }
   const int status = result->status;
-  if (status == 200) return std::move(*result);
+  if (status == 200 || status == 204) return std::move(*result);
+  failure.status = status;
 
   // Only the code is reported. The rest of an error can quote the request, including its token.
   const std::string code = xml_element(result->body, "Code");

@@ -38,6 +38,9 @@ crdt::Result<std::unique_ptr<OutboundServices>> OutboundServices::open(boost::as
     auto s3 = S3Client::open(io, *config.s3);
     if (!s3) return crdt::Error("cannot use S3: " + s3.error().message);
     services->s3_ = std::move(*s3);
+    if (config.s3->backup.interval.count() > 0) {
+      services->backups_ = std::make_unique<BackupScheduler>(io, backup_job_of(config), log);
+    }
   }
   services->telemetry_ =
       std::make_unique<Telemetry>(io, config.telemetry, services->s3_.get(), log);
@@ -49,7 +52,8 @@ crdt::Result<std::unique_ptr<OutboundServices>> OutboundServices::open(boost::as
 crdt::Result<void> OutboundServices::open_slack(boost::asio::io_context& io, const Config& config) {
   const SlackApiConfig& api = config.slack_api;
   if (!api.lacks.empty()) {
-    log_.write(Level::kWarning, api.lacks + ": without the app's bot token no channel has a board");
+    log_.write(Level::kWarning,
+               api.lacks + ": channels have no boards without the app's bot token");
   }
   if (config.admits_no_workspace()) log_.write(Level::kWarning, kNoWorkspaceWarning);
   if (!config.replica.slack_calls) return {};
@@ -114,7 +118,7 @@ void OutboundServices::on_slack_answer(ApiAnswer answer, std::string_view why_lo
     record({slack::Metric::kSlackApiLatency, elapsed.count()});
   }
   if (!why_lost.empty()) {
-    log_.write(Level::kWarning, "a call of Slack got no answer: " + std::string(why_lost));
+    log_.write(Level::kWarning, "a Slack API call got no response: " + std::string(why_lost));
   }
   static_cast<void>(intake_.submit(std::move(answer)));
 }

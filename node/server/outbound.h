@@ -1,5 +1,5 @@
 // The services through which a peer reaches systems outside the cluster: Slack's Web API, picture
-// sources, webhook endpoints, and S3 with the telemetry that is exported to it.
+// sources, webhook endpoints, and S3 with the telemetry and backups that are sent to it.
 //
 // Use them only on the loop's thread. The loop must not run after they are destroyed.
 #pragma once
@@ -10,6 +10,7 @@
 #include <string>
 #include <string_view>
 
+#include "node/backup/s3/scheduler.h"
 #include "node/config/config.h"
 #include "node/core/intake.h"
 #include "node/net/slack_client.h"
@@ -34,6 +35,9 @@ class OutboundServices {
   void perform(Effects& effects);
 
   [[nodiscard]] const Telemetry& telemetry() const { return *telemetry_; }
+  [[nodiscard]] BackupStatus backup_status() const {
+    return backups_ ? backups_->status() : BackupStatus{};
+  }
 
  private:
   OutboundServices(boost::asio::io_context& io, Intake& intake, Log& log)
@@ -51,7 +55,8 @@ class OutboundServices {
   std::string bot_token_;         // For calls that have no token of their own.
   std::unique_ptr<S3Client> s3_;  // Null unless S3 is configured.
   std::unique_ptr<Telemetry> telemetry_;
-  std::unique_ptr<SlackClient> slack_;  // Null unless ReplicaConfig::slack_calls is set.
+  std::unique_ptr<BackupScheduler> backups_;  // Null unless backups are scheduled.
+  std::unique_ptr<SlackClient> slack_;        // Null unless ReplicaConfig::slack_calls is set.
   std::unique_ptr<PictureService> pictures_;
   std::unique_ptr<PostClient> posts_;  // Null until the first post.
   std::map<ApiCallId, crdt::Instant> slack_call_starts_;

@@ -37,7 +37,7 @@ class LineReader {
   [[nodiscard]] const std::string& fault() const { return fault_; }
 
   ExportLine read(const json& line) {
-    if (!line.is_object()) fail("it is no object");
+    if (!line.is_object()) fail("not a JSON object");
     if (line.contains("document")) return document(line);
     if (line.contains("record")) return record(line);
     if (line.contains("muster_export")) return head(line);
@@ -45,7 +45,7 @@ class LineReader {
       return ExportEnd{number(field(line, "documents"), "documents"),
                        number(field(line, "records"), "records")};
     }
-    fail("it is neither a document nor a record");
+    fail("neither a document nor a record");
     return ExportEnd{};
   }
 
@@ -57,13 +57,13 @@ class LineReader {
   const json& field(const json& object, const std::string& name) {
     static const json kNothing;
     const json* found = slack::member(object, name);
-    if (found == nullptr) fail("it has no \"" + name + "\"");
+    if (found == nullptr) fail("\"" + name + "\" is missing");
     return found == nullptr ? kNothing : *found;
   }
 
   std::string text(const json& value, const std::string& name) {
     if (value.is_string()) return value.get<std::string>();
-    fail("\"" + name + "\" is no text");
+    fail("\"" + name + "\" is not a string");
     return {};
   }
 
@@ -76,14 +76,14 @@ class LineReader {
     const bool sound =
         sodium_base642bin(reinterpret_cast<unsigned char*>(out.data()), out.size(), base64.data(),
                           base64.size(), nullptr, &size, nullptr, kBase64) == 0;
-    if (!sound) fail("\"" + name + "\" is no base64");
+    if (!sound) fail("\"" + name + "\" is not valid base64");
     out.resize(size);
     return out;
   }
 
   std::uint64_t number(const json& value, const std::string& name) {
     if (value.is_number_unsigned()) return value.get<std::uint64_t>();
-    fail("\"" + name + "\" is no count");
+    fail("\"" + name + "\" is not a non-negative integer");
     return 0;
   }
 
@@ -105,7 +105,7 @@ class LineReader {
 
   crdt::ReplicaId replica(std::string_view digits, const std::string& name) {
     const crdt::ReplicaId id{hex(digits, name)};
-    if (id == crdt::ReplicaId{}) fail("an id in \"" + name + "\" is nobody's");
+    if (id == crdt::ReplicaId{}) fail("an id in \"" + name + "\" is zero");
     return id;
   }
 
@@ -119,7 +119,7 @@ class LineReader {
     }
     leaf.dot = {replica(text(dot[0], "dot"), "dot"), counter(dot[1], "dot")};
     const json& rank = field(value, "rank");
-    if (!rank.is_number_integer()) fail("\"rank\" is no number");
+    if (!rank.is_number_integer()) fail("\"rank\" is not an integer");
     leaf.rank.micros = rank.is_number_integer() ? rank.get<std::int64_t>() : 0;
     std::string request = text(field(value, "request"), "request");
     if (request.size() != 32) fail("\"request\" is not 32 hexadecimal digits");
@@ -133,7 +133,7 @@ class LineReader {
 
   crdt::VersionVector context(const json& value) {
     crdt::VersionVector context;
-    if (!value.is_object()) fail("\"context\" is no object");
+    if (!value.is_object()) fail("\"context\" is not an object");
     if (!value.is_object() || !fault_.empty()) return context;
     for (const auto& [name, count] : value.items()) {
       const crdt::ReplicaId id = replica(name, "context");
@@ -148,17 +148,18 @@ class LineReader {
   DocumentImport document(const json& line) {
     DocumentImport document;
     document.key = bytes(line, "document");
-    if (!crdt::keyspace::valid_document_key(document.key)) fail("\"document\" is no key");
+    if (!crdt::keyspace::valid_document_key(document.key)) fail("\"document\" is not a valid key");
     crdt::Fragment whole;
     whole.context = context(field(line, "context"));
     const json& leaves = field(line, "leaves");
     if (!leaves.is_array() || leaves.size() > crdt::kLeavesMax) {
-      fail("\"leaves\" is no list that a document can hold");
+      fail("\"leaves\" is not a list, or is too long");
     }
     if (!fault_.empty()) return document;
     for (const json& value : leaves) {
       whole.fresh.push_back(leaf(value));
-      if (!whole.context.covers(whole.fresh.back().dot)) fail("a dot is beyond \"context\"");
+      if (!whole.context.covers(whole.fresh.back().dot))
+        fail("a dot is not covered by \"context\"");
       if (!fault_.empty()) return document;
     }
     std::sort(whole.fresh.begin(), whole.fresh.end(),
@@ -173,13 +174,14 @@ class LineReader {
   crdt::Record record(const json& line) {
     crdt::Record record{bytes(line, "record"), bytes(line, "value")};
     const std::size_t size = record.key.size();
-    if (size == 0 || size > crdt::kRecordKeyBytesMax) fail("\"record\" is no key");
+    if (size == 0 || size > crdt::kRecordKeyBytesMax) fail("\"record\" is not a valid key");
     if (record.value.size() > crdt::kRecordValueBytesMax) fail("\"value\" is too long");
     return record;
   }
 
   ExportHead head(const json& line) {
-    if (field(line, "muster_export") != kFormat) fail("it is of another version of Muster");
+    if (field(line, "muster_export") != kFormat)
+      fail("the export is from another version of Muster");
     return {text(field(line, "cluster"), "cluster"), text(field(line, "node"), "node"),
             text(field(line, "made_at"), "made_at")};
   }
@@ -234,7 +236,7 @@ crdt::Result<ExportLine> parse_export(const json& line) {
 
 crdt::Result<ExportLine> parse_export(std::string_view line) {
   const auto parsed = slack::parse_json(line);
-  if (!parsed) return crdt::Error("it is not JSON in UTF-8");
+  if (!parsed) return crdt::Error("not valid JSON in UTF-8");
   return parse_export(*parsed);
 }
 
@@ -245,11 +247,11 @@ crdt::Result<Imported> import_line(crdt::Repository& repository, ExportLine line
     // Dots that this process has yet to mint: nobody else can know them.
     const crdt::ReplicaId self = repository.run();
     if (document->fragment.context.of(self) > (*held)->context().of(self)) {
-      return crdt::Error("it holds changes by this very process that were never made");
+      return crdt::Error("the document claims changes by this peer that it never made");
     }
     auto merged = repository.merge(document->key, document->fragment);
     if (!merged) return merged.error();
-    if (merged->too_large) return crdt::Error("it would be larger than a document may be");
+    if (merged->too_large) return crdt::Error("the merged document would exceed the size limit");
     return Imported{merged->seq, std::move(merged->brought)};
   }
   if (auto* record = std::get_if<crdt::Record>(&line)) {

@@ -76,10 +76,10 @@ TEST(Backup, APeerThatLosesItsDiskIsRestoredAndNothingAcknowledgedIsLost) {
     EXPECT_THAT(run_muster({"backup", "--config", config, "--to", file, "--json"}),
                 AllOf(HasSubstr(R"("running":true)"), HasSubstr(R"("damaged":0)")));
     EXPECT_THAT(run_muster({"backup", "--data", store, "--to", file}, 2),
-                HasSubstr("is there already"));
+                HasSubstr("already exists"));
     // It would write on to a folder that was moved away.
     EXPECT_THAT(run_muster({"restore", file, "--config", config}, 2),
-                AllOf(HasSubstr("already open in process"), HasSubstr("stop that one first")));
+                AllOf(HasSubstr("already open in process"), HasSubstr("stop that process")));
     const int at_backup = load.acknowledged();
     while (load.acknowledged() < at_backup + 5) std::this_thread::yield();
     first = load.stop();
@@ -115,7 +115,7 @@ TEST(Backup, APeerThatLosesItsDiskIsRestoredAndNothingAcknowledgedIsLost) {
   ASSERT_TRUE(cluster.peers().start(1));
   ASSERT_EQ(cluster.settle(), "");
   EXPECT_THAT(node::read_text_file((folder / "log").string())->text,
-              HasSubstr("its file is a copy of the one that was last served"));
+              HasSubstr("its data file is a copy of the one that it last used"));
   expect_all_listed(cluster, 2, second);
 }
 
@@ -135,10 +135,9 @@ TEST(Backup, ExportsAndImportsAreReadableAndUndoNothing) {
   EXPECT_THAT(run_muster({"import", file, "--config", config, "--wait", "all", "--json"}),
               AllOf(HasSubstr(R"("changed":0)"), HasSubstr(R"("satisfied":true)")));
   cluster.peers().stop(1);
-  EXPECT_THAT(run_muster({"import", file, "--config", config}),
-              HasSubstr("0 of them held something new"));
+  EXPECT_THAT(run_muster({"import", file, "--config", config}), HasSubstr("0 contained new data"));
   EXPECT_THAT(run_muster({"import", file, "--config", config, "--wait", "all"}, 2),
-              HasSubstr("the peer does not run"));
+              HasSubstr("needs a running peer"));
   // Done, but one of three cannot say that it has it.
   const std::string other = (cluster.peers().folder_of(2) / "config.json").string();
   const std::vector<std::string> waits{"--config", other, "--wait", "all", "--timeout", "50ms"};
@@ -146,8 +145,9 @@ TEST(Backup, ExportsAndImportsAreReadableAndUndoNothing) {
     command.insert(command.end(), waits.begin(), waits.end());
     return command;
   };
-  EXPECT_THAT(run_muster(waiting({"import", file}), 3),
-              AllOf(HasSubstr("not known to be durable on"), HasSubstr("it is done, but")));
+  EXPECT_THAT(
+      run_muster(waiting({"import", file}), 3),
+      AllOf(HasSubstr("not known to be durable on"), HasSubstr("the change was made, but")));
   EXPECT_THAT(run_muster({"import", file, "--config", other, "--wait", "4"}, 2),
               HasSubstr("1 to 3 here"));
   EXPECT_THAT(run_muster({"import", file, "--config", other, "--timeout", "soon"}, 2),
@@ -182,14 +182,14 @@ TEST(Backup, ARestoredPeerWithoutOthersServesWhenItIsToldTo) {
   run_muster({"backup", "--config", dir + "/config.json", "--to", dir + "/b"});
   fs::remove_all(dir + "/store");
   EXPECT_THAT(run_muster({"restore", dir + "/b", "--data", dir}, 2),
-              HasSubstr("holds a peer's configuration, and its store lies elsewhere"));
+              HasSubstr("contains a peer's configuration, not its store"));
   run_muster({"restore", dir + "/b", "--config", dir + "/config.json"});
   EXPECT_THAT(run_muster({"backup", "--config", dir + "/config.json", "--to", dir + "/c"}, 1),
               HasSubstr("still catching up"))
       << "or it would take the place of a good one";
-  EXPECT_THAT(serve(""), AllOf(HasSubstr("serves nothing before it has caught up with another one"),
+  EXPECT_THAT(serve(""), AllOf(HasSubstr("is not ready until it has caught up with another peer"),
                                HasSubstr("start it once with --accept-restored")));
-  EXPECT_THAT(serve("--accept-restored"), HasSubstr("serving at once, as --accept-restored says"));
+  EXPECT_THAT(serve("--accept-restored"), HasSubstr("serving because of --accept-restored"));
   EXPECT_THAT(serve(""), testing::Not(HasSubstr("caught up")));
 }
 

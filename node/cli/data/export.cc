@@ -33,18 +33,24 @@ int run(const ExportOptions& options) {
   if (!place) return failed(place.error(), kUnusable);
   const auto report = [&] {
     Progress progress("export");
+    StandardBackupOutput standard;
+    FileBackupOutput named(file);
     return write_export(
-        place->data_dir, to_stdout ? nullptr : &file,
+        place->data_dir, to_stdout ? static_cast<BackupOutput&>(standard) : named,
         [&](const CopyProgress& done) { progress.show(done.rows, done.rows_total, done.bytes); });
   }();
   if (!report) return failed(report.error());
-  // Where the lines go to stdout, nothing else may.
+  if (report->catching_up) {
+    std::cerr << "muster: warning: this peer is still catching up, so the export may be "
+                 "incomplete; export from a peer that is ready\n";
+  }
   std::ostream& out = to_stdout ? std::cerr : std::cout;
   if (options.json) {
     out << nlohmann::ordered_json{{"file", options.file},
                                   {"documents", report->counts.documents},
                                   {"records", report->counts.records},
-                                  {"bytes", report->bytes}}
+                                  {"bytes", report->bytes},
+                                  {"catching_up", report->catching_up}}
                .dump()
         << "\n";
   } else {
@@ -58,17 +64,17 @@ int run(const ExportOptions& options) {
 
 void add_export(CLI::App& app, Action& action) {
   auto options = std::make_shared<ExportOptions>();
-  CLI::App* command = app.add_subcommand(
-      "export", "write what a peer holds as lines of JSON, while it runs or not");
+  CLI::App* command =
+      app.add_subcommand("export", "Write a running or stopped peer's data as JSON Lines");
   add_place_options(*command, options->place);
-  command->add_option("--to", options->file, "the file to make; default: stdout");
-  command->add_flag("--json", options->json, "print what was done as JSON");
+  command->add_option("--to", options->file, "File to create, or - for standard output (default)");
+  command->add_flag("--json", options->json, "Print the summary as JSON");
   command->footer(
-      "The file is for its owner alone, never replaces one, and ends with what muster import "
-      "checks\n"
-      "it by: a changed or missing line is found.\n"
-      "\nExamples:\n  muster export --config /var/lib/muster/config.json --to a.jsonl\n"
-      "  muster export --config /var/lib/muster/config.json | grep 'disk full'");
+      "The file is readable only by its owner, and an existing file is never replaced. Each line\n"
+      "has a checksum, so muster import detects a changed or missing line. If the export goes to\n"
+      "standard output, the summary goes to standard error.\n"
+      "\nExamples:\n  muster export --to a.jsonl\n"
+      "  muster export | grep 'disk full'");
   command->callback([options, &action] { action = [options] { return run(*options); }; });
 }
 

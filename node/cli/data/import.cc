@@ -2,6 +2,7 @@
 
 #include <CLI/CLI.hpp>
 #include <chrono>
+#include <filesystem>
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
@@ -31,16 +32,16 @@ struct ImportOptions {
 };
 
 constexpr const char* kImportHelp =
-    R"(The whole file is checked first; a bad line is named by its number, and nothing is taken. An
-import is a join: what is newer here stays, and importing again changes nothing. A peer that
-never ran gets a store. --wait is for a peer that runs.
+    R"(The whole file is verified first. If a line is invalid, it is reported and nothing is imported.
+A byte order mark, Windows line endings and blank lines are ignored. An import is a merge: it
+never undoes newer changes, and repeating it has no effect. It creates a store for a peer that
+has never run. --wait needs a running peer.
 
---hand-edited: every line carries a sum of all lines up to it, so a changed, missing or cut
-line is refused. An edited document still claims to be the version it was made of: a peer
-that holds that version keeps it, one that does not takes yours. They then differ for good,
-with equal state hashes, and nothing will ever show it or mend it. Safe only where no peer
-of the cluster, and no backup of one, holds what you edited, as in a cluster that is new. To
-leave out whole lines is harmless, as long as the last one stays.
+--hand-edited accepts a file with wrong checksums. An edited document keeps the version of the
+original, so a peer that has the original ignores the edit while other peers accept it. The peers
+then differ permanently, and neither state hashes nor repair detect that. Use the option only if
+no peer or backup of the cluster has the original, or if you only deleted whole lines and kept
+the first and last.
 
 )";
 
@@ -58,7 +59,7 @@ void print(const Outcome& outcome, const ImportOptions& options) {
     return;
   }
   std::cout << "imported " << plural(report.lines, "line") << "; " << report.changed
-            << " of them held something new\n";
+            << " contained new data\n";
   if (!wait.is_null()) print_wait(wait, options.wait);
 }
 
@@ -127,6 +128,9 @@ crdt::Result<Outcome> import(const NamedFile& file, const ImportOptions& options
 }
 
 int run(const ImportOptions& options) {
+  if (std::error_code unknown; std::filesystem::is_directory(options.file, unknown)) {
+    return failed(crdt::Error(options.file + " is a directory, not an export"), kUnusable);
+  }
   const auto file = open_to_read(options.file);
   if (!file) return failed(file.error(), kUnusable);
   const auto place = enter_place(options.place);
@@ -139,9 +143,8 @@ int run(const ImportOptions& options) {
   const bool running = is_running(place->data_dir);
   if (!running && options.wait.for_others()) {
     return failed(
-        crdt::Error("the peer does not run, so nobody can tell when others have what is "
-                    "imported; start it first, or leave out --wait: then they get it when "
-                    "it runs"),
+        crdt::Error("--wait needs a running peer; start the peer, or omit --wait to replicate the "
+                    "import when it next starts"),
         kUnusable);
   }
   const std::uint64_t lines = sound->counts.documents + sound->counts.records;
@@ -157,20 +160,19 @@ int run(const ImportOptions& options) {
 void add_import(CLI::App& app, Action& action) {
   auto options = std::make_shared<ImportOptions>();
   CLI::App* command =
-      app.add_subcommand("import", "join what an export holds into a peer, while it runs or not");
+      app.add_subcommand("import", "Merge an export file into a running or stopped peer");
   add_place_options(*command, options->place);
-  command->add_option("file", options->file, "what muster export made")
-      ->required()
-      ->check(CLI::ExistingFile);
+  command->add_option("file", options->file, "File from muster export, or - for standard input")
+      ->required();
   add_wait_options(*command, options->wait);
   command->add_flag("--channels-only", options->channels_only,
-                    "take channels and their events alone, from another cluster's export, too");
+                    "Import only channels and their events, even from another cluster");
   command->add_flag("--hand-edited", options->hand_edited,
-                    "take a file whose sums do not fit; read below what that can break");
-  command->add_flag("--json", options->json, "print what was done as JSON");
-  command->footer(
-      kImportHelp + std::string(wait_help()) +
-      "\nExample:\n  muster import a.jsonl --config /var/lib/muster/config.json --wait all");
+                    "Accept a file with wrong checksums; see the warning below");
+  command->add_flag("--json", options->json, "Print the summary as JSON");
+  command->footer(kImportHelp + std::string(wait_help()) +
+                  "\nExamples:\n  muster import a.jsonl --wait all\n"
+                  "  zcat a.jsonl.gz | muster import -");
   command->callback([options, &action] { action = [options] { return run(*options); }; });
 }
 

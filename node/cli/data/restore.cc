@@ -1,18 +1,27 @@
 #include "node/cli/data/restore.h"
 
+#include <unistd.h>
+
 #include <CLI/CLI.hpp>
 #include <csignal>
-#include <filesystem>
+#include <iomanip>
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <string>
+#include <utility>
 
 #include "node/backup/backup.h"
+#include "node/backup/s3/catalog.h"
+#include "node/backup/s3/transfer.h"
 #include "node/cli/common/progress.h"
 #include "node/cli/common/store_place.h"
+#include "node/config/backup_settings.h"
 #include "node/config/membership_file.h"
 #include "node/core/display_text.h"
+#include "node/os/clock.h"
+#include "node/os/log.h"
+#include "node/os/rights.h"
 
 namespace node::cli {
 namespace {
@@ -21,10 +30,23 @@ struct RestoreOptions {
   PlaceOptions place;
   std::string file;
   std::string node;
+  bool list = false;
+  bool accept = false;
+  bool ignore_secret = false;
   bool json = false;
 };
 
-void print(const RestoreReport& report, const std::string& dir, const RestoreOptions& options) {
+struct RestoreSource {
+  std::unique_ptr<BlockingS3Client> s3;
+  S3Object location;
+};
+
+void warn_of_restore(const std::string& text) {
+  std::cerr << "muster: warning: " << escape_control(text) << "\n";
+}
+
+void print(const RestoreReport& report, const std::string& source, const std::string& dir,
+           const RestoreOptions& options) {
   const BackupHeader& header = report.summary.header;
   if (options.json) {
     std::cout << nlohmann::ordered_json{{"data_dir", dir},
@@ -34,71 +56,167 @@ void print(const RestoreReport& report, const std::string& dir, const RestoreOpt
                                         {"documents", header.digest.documents},
                                         {"records", header.digest.records},
                                         {"rows", report.summary.rows},
-                                        {"catching_up", true}}
-                     .dump()
+                                        {"catching_up", !options.accept},
+                                        {"file", source}}
+                     .dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)
               << "\n";
     return;
   }
-  const bool bare = options.place.config.empty();
-  const std::string config = bare ? "FILE" : options.place.config;
+  std::cout << "restored " << report.node << " of " << header.cluster << " to " << dir << " as of "
+            << header.made_at << ": " << plural(header.digest.documents, "document") << ", "
+            << plural(header.digest.records, "record") << "\nsource: " << escape_control(source)
+            << "\n\nNext, start the peer"
+            << (options.place.config.empty()
+                    ? " with \"data_dir\": \"" + dir + "\" in its configuration"
+                    : "")
+            << ".\n";
+  if (!options.accept) {
+    std::cout << "It becomes ready after syncing with a ready peer, or with all other peers if "
+                 "they were\n"
+                 "restored too. If that is impossible, run muster serve --accept-restored once.\n";
+  }
   std::cout
-      << "restored " << report.node << " of " << header.cluster << " to " << dir << " as of "
-      << header.made_at << ": " << plural(header.digest.documents, "document") << ", "
-      << plural(header.digest.records, "record") << "\n\nnext:\n"
-      << "  1. start the peer"
-      << (bare ? ", with \"data_dir\": \"" + dir + "\" in its configuration" : std::string())
-      << ": it catches up with the others first, then it serves\n"
-      << "  2. if this copy is all there is, start it once, as the user whose folder that is, "
-      << "with:\n     muster serve --config " << config << " --accept-restored\n"
-      << "  3. it knows whom you removed and revoked since the backup once it meets a peer that\n"
-      << "     does: keep removed peers off until then, and where none is left, do it anew\n"
-      << "its own operator.token and reader.token are new ones: copies of the old ones open "
-      << "nothing; those of muster admins grant count again once it serves\n";
+      << "Keep peers that were removed after the backup switched off. If no other peer knows of\n"
+         "a later removal or revocation, repeat it. The local operator.token and reader.token\n"
+         "are replaced; tokens from muster admins grant stay valid.\n";
+}
+
+crdt::Result<RestoreSource> open_restore_source(const RestoreOptions& options,
+                                                const AwsVariables& variables) {
+  const auto access = load_s3_access(options.place.config, variables);
+  if (!access) return access.error();
+  auto location = parse_s3_location(options.file, {access->backup.bucket, access->backup.folder});
+  if (!location) return location.error();
+  auto s3 = BlockingS3Client::open(*access);
+  if (!s3) return s3.error();
+  return RestoreSource{std::move(*s3), std::move(*location)};
+}
+
+int list_restorable(const RestoreOptions& options, const AwsVariables& variables) {
+  if (!is_s3_location(options.file)) {
+    return failed(crdt::Error("--list needs an s3:// location"), kUnusable);
+  }
+  if (!options.place.config.empty()) enter(options.place.config);
+  auto source = open_restore_source(options, variables);
+  if (!source) return failed(source.error(), kUnusable);
+  S3Object& folder = source->location;
+  if (!is_s3_folder(folder)) folder.key += '/';
+  const auto backups = list_backups(*source->s3, folder);
+  if (!backups) return failed(backups.error());
+  auto json = nlohmann::ordered_json::array();
+  for (const StoredBackup& backup : *backups) {
+    const std::string url = escape_control(s3_url_of({folder.bucket, backup.key}));
+    json.push_back({{"file", url}, {"made_at", utc_text(backup.time)}, {"bytes", backup.bytes}});
+    if (options.json) continue;
+    std::cout << utc_text(backup.time) << "  " << std::setw(9) << size_text(backup.bytes) << "  "
+              << url << "\n";
+  }
+  if (options.json) std::cout << json.dump() << "\n";
+  if (backups->empty()) warn_of_restore("no backup was found in " + s3_url_of(folder));
+  return kDone;
+}
+
+// Returns what the backup must match, according to the configuration if there is one.
+crdt::Result<node::RestoreOptions> restore_target(const RestoreOptions& options) {
+  const auto place = enter_place(options.place);
+  if (!place) return place.error();
+  if (const auto vacant = check_no_store(place->data_dir); !vacant) return vacant.error();
+  node::RestoreOptions target{place->data_dir, options.node.empty() ? place->node : options.node,
+                              place->cluster};
+  target.accept = options.accept;
+  if (!place->membership_file.empty()) {
+    auto membership = load_membership(place->membership_file, place->cluster);
+    if (!membership) return membership.error();
+    target.operators = std::move(membership->operators);
+  }
+  if (!options.place.config.empty() && !options.ignore_secret) {
+    auto secret = load_cluster_secret(options.place.config);
+    if (!secret) {
+      return crdt::Error(secret.error().message +
+                         "; put the cluster secret back, or use --ignore-cluster-secret");
+    }
+    target.cluster_secret = std::move(*secret);
+  }
+  return target;
+}
+
+crdt::Result<NamedFile> download_for_restore(const RestoreSource& source,
+                                             const node::RestoreOptions& target) {
+  if (const auto entered = enter_dir(target.dir); !entered) return entered.error();
+  Progress progress("download");
+  return download_backup(
+      *source.s3, source.location, target.cluster, target.dir,
+      [&](const CopyProgress& done) { progress.show(done.rows, done.rows_total, done.bytes); },
+      [](const std::string& fault) { warn_of_restore(fault + "; trying an older backup"); });
+}
+
+int restore_from(const NamedFile& file, const node::RestoreOptions& target,
+                 const RestoreOptions& options) {
+  const auto report = [&] {
+    Progress progress("restore");
+    return restore_backup(file, target, [&](const CopyProgress& done) {
+      progress.show(done.rows, done.rows_total, done.bytes);
+    });
+  }();
+  if (!report) return failed(report.error());
+  print(*report, file.name, target.dir, options);
+  if (const std::size_t locked = report->tokens.stored - report->tokens.decrypted; locked > 0) {
+    warn_of_restore("the backup contains " + plural(locked, "Slack OAuth token") +
+                    (target.cluster_secret ? " that this peer's cluster secret does not decrypt"
+                                           : " that only the original cluster secret decrypts"));
+  }
+  return kDone;
 }
 
 int restore(const RestoreOptions& options) {
   std::signal(SIGXFSZ, SIG_IGN);
-  const auto file = open_to_read(options.file);
-  if (!file) return failed(file.error(), kUnusable);
-  const auto place = enter_place(options.place);
-  if (!place) return failed(place.error(), kUnusable);
-  std::set<gossip::VerifyKey> operators;
-  if (!place->membership_file.empty()) {
-    auto membership = load_membership(place->membership_file, place->cluster);
-    if (!membership) return failed(membership.error(), kUnusable);
-    operators = std::move(membership->operators);
+  const AwsVariables variables = read_aws_variables();
+  if (options.list) return list_restorable(options, variables);
+  if (options.file == "-" && ::isatty(STDIN_FILENO) == 1) {
+    return failed(crdt::Error("a backup is binary and cannot be read from a terminal; redirect "
+                              "standard input, or name a file"),
+                  kUnusable);
   }
-  std::error_code ignored;
-  const bool occupied = std::filesystem::exists(place->data_dir + "/data.mdb", ignored);
-  const std::string node = options.node.empty() ? place->node : options.node;
-  const auto report = [&] {
-    Progress progress("restore");
-    return restore_backup(
-        *file, {place->data_dir, node, place->cluster, std::move(operators)},
-        [&](const CopyProgress& done) { progress.show(done.rows, done.rows_total, done.bytes); });
-  }();
-  if (!report) return failed(report.error(), occupied ? kUnusable : kFailed);
-  print(*report, place->data_dir, options);
-  return kDone;
+  const bool remote = is_s3_location(options.file);
+  const auto local = remote ? crdt::Result<NamedFile>() : open_to_read(options.file);
+  if (!local) return failed(local.error(), kUnusable);
+  const auto target = restore_target(options);
+  if (!target) return failed(target.error(), kUnusable);
+  if (!remote) return restore_from(*local, *target, options);
+  const auto source = open_restore_source(options, variables);
+  if (!source) return failed(source.error(), kUnusable);
+  const auto downloaded = download_for_restore(*source, *target);
+  return downloaded ? restore_from(*downloaded, *target, options) : failed(downloaded.error());
 }
 
 }  // namespace
 
 void add_restore(CLI::App& app, Action& action) {
   auto options = std::make_shared<RestoreOptions>();
-  CLI::App* command = app.add_subcommand("restore", "make a store from a backup");
+  CLI::App* command = app.add_subcommand("restore", "Create a peer's store from a backup");
   add_place_options(*command, options->place);
-  command->add_option("file", options->file, "what muster backup made")
-      ->required()
-      ->check(CLI::ExistingFile);
+  command->add_option("file", options->file, "Backup file, s3:// location, or - for standard input")
+      ->required();
+  command->add_flag("--list", options->list, "List the backups at an s3:// location, newest first");
   command->add_option("--name", options->node,
-                      "the peer that the store is for; default: the configuration's name, or the "
-                      "one it was made of");
-  command->add_flag("--json", options->json, "print what was done as JSON");
+                      "Peer that the store is for (default: the name in the configuration, or in "
+                      "the backup)");
+  command->add_flag("--accept", options->accept,
+                    "Let the peer serve without catching up; use it only if no other peer is left");
+  command->add_flag("--ignore-cluster-secret", options->ignore_secret,
+                    "Restore even if the cluster secret does not decrypt the Slack OAuth tokens");
+  command->add_flag("--json", options->json, "Print the result as JSON");
   command->footer(
-      "The whole file is read and checked before anything is touched; a store is never replaced.\n"
-      "The peer then catches up with others before it serves.\n"
-      "\nExample:\n  muster restore /backup/a-monday --config /var/lib/muster/config.json");
+      "The whole backup is verified first, and an existing store is never replaced. The peer then\n"
+      "catches up with the other peers before it serves.\n\n"
+      "S3 locations:\n"
+      "  s3://                 The cluster's newest intact backup in the configured bucket\n"
+      "  s3://BUCKET/PREFIX/   The newest intact backup under the prefix\n"
+      "  s3://BUCKET/KEY       One object\n"
+      "S3 settings come from the configuration's s3 section, or else from AWS_ACCESS_KEY_ID,\n"
+      "AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN, AWS_REGION and AWS_ENDPOINT_URL.\n"
+      "\nExamples:\n  muster restore /backup/monday.backup\n  muster restore s3:// --list\n"
+      "  muster restore s3://");
   command->callback([options, &action] { action = [options] { return restore(*options); }; });
 }
 

@@ -13,11 +13,16 @@
 #include <map>
 #include <sstream>
 
+#include "gossip/crypto/node_signature.h"
+#include "gossip/roster/entry.h"
+#include "node/backup/soundness.h"
+#include "node/config/membership_file.h"
 #include "node/disk/lmdb_snapshot.h"
 #include "node/disk/store_marker.h"
 #include "tests/node/disk/store.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"
+#include "tests/support/seed.h"
 
 namespace {
 
@@ -43,7 +48,8 @@ struct BackupTest : testing::Test {
                                     const node::OnProgress& on_progress = tests::ignore_progress) {
     node::NewFile made;
     if (const auto opened = made.open(path(file)); !opened) return opened.error();
-    return node::write_backup(made, {path(dir), 0}, on_progress);
+    node::FileBackupOutput output(made);
+    return node::write_backup(output, {path(dir), 0}, on_progress);
   }
   crdt::Result<node::RestoreReport> restore(const std::string& file, const std::string& dir) {
     return node::restore_backup(node::open_to_read(path(file)).value(), {path(dir), {}, {}},
@@ -103,7 +109,8 @@ TEST_F(BackupTest, IsWrittenNoFasterThanItsRate) {
   node::NewFile file;
   ASSERT_TRUE(file.open(path("b")));
   const auto began = std::chrono::steady_clock::now();
-  const auto made = node::write_backup(file, {path("a"), 4 * kMebibyte}, tests::ignore_progress);
+  node::FileBackupOutput output(file);
+  const auto made = node::write_backup(output, {path("a"), 4 * kMebibyte}, tests::ignore_progress);
   const auto took = std::chrono::steady_clock::now() - began;
   ASSERT_TRUE(made) << made.error().message;
   ASSERT_GT(made->bytes, kMebibyte * 5 / 4);
@@ -208,7 +215,7 @@ TEST_F(BackupTest, EveryTruncationAndEveryFlippedBitIsRefusedBeforeAnythingIsTou
     ASSERT_FALSE(restore("cut", "c")) << "cut at " << at;
   }
   std::ofstream(path("longer"), std::ios::binary) << sound << "x";
-  EXPECT_THAT(restore("longer", "c").error().message, HasSubstr("something follows its end"));
+  EXPECT_THAT(restore("longer", "c").error().message, HasSubstr("data after its end"));
   EXPECT_FALSE(fs::exists(path("c")));
 }
 
@@ -216,7 +223,7 @@ TEST_F(BackupTest, NeitherAFileNorAStoreIsEverReplaced) {
   auto store = std::make_unique<DiskStore>(path("a"));
   store->write("k", "p", "v");
   std::ofstream(path("there")) << "mine";
-  EXPECT_THAT(backup("a", "there").error().message, HasSubstr("is there already"));
+  EXPECT_THAT(backup("a", "there").error().message, HasSubstr("already exists"));
   EXPECT_EQ(text_of(path("there")), "mine");
   ASSERT_TRUE(backup("a", "b"));
   EXPECT_THAT(restore("b", "a").error().message, HasSubstr("is already open in process"));
@@ -236,7 +243,7 @@ TEST_F(BackupTest, ABackupOfAnotherClusterIsRefusedWhereAConfigurationNamesOne) 
   ASSERT_TRUE(backup("a", "b"));
   const auto restored = node::restore_backup(node::open_to_read(path("b")).value(),
                                              {path("c"), "b", "other"}, tests::ignore_progress);
-  EXPECT_THAT(restored.error().message, HasSubstr("of the cluster test"));
+  EXPECT_THAT(restored.error().message, HasSubstr("from cluster test"));
   EXPECT_FALSE(fs::exists(path("c")));
 }
 
@@ -248,6 +255,34 @@ TEST_F(BackupTest, ADamagedValueIsCountedAndNoReasonToGoWithoutABackup) {
   const auto made = backup("a", "b");
   ASSERT_TRUE(made);
   EXPECT_EQ(made->damaged, 1U);
+}
+
+TEST_F(BackupTest, AJoiningOrRemovedPeerIsNotASoundSource) {
+  crdt::Rng rng(tests::seed_of(1));
+  const gossip::SigningSeed seed = gossip::draw_signing_seed(rng);
+  const gossip::PrivateKey key = gossip::draw_private_key(rng);
+  gossip::Member member{public_key_of(key), verify_key_of(key), "a", "a.test:7100"};
+  const auto entry = [&] { return to_record("test", sign_as_operator("test", member, seed)); };
+  std::ofstream(path("membership")) << node::membership_text({{verify_key_of(seed)}, {entry()}});
+  DiskStore store(path("a"));
+  const auto refusal = [&] {
+    const auto sound =
+        node::check_sound(store.store().begin(), {path("a"), "a", "test", path("membership")});
+    store.store().abort();
+    return sound ? "" : sound.error().message;
+  };
+  const auto become = [&](gossip::RosterState state) {
+    member.state = state;
+    ++member.version;
+    store.begin();
+    EXPECT_TRUE(store.repository().apply({{}, {entry()}}));
+    store.commit();
+  };
+  EXPECT_THAT(refusal(), HasSubstr("joining"));
+  become(gossip::RosterState::kActive);
+  EXPECT_EQ(refusal(), "");
+  become(gossip::RosterState::kRemoved);
+  EXPECT_THAT(refusal(), HasSubstr("removed"));
 }
 
 // --- what goes wrong on the way ---

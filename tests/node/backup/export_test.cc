@@ -37,7 +37,8 @@ struct ExportTest : testing::Test {
     node::NewFile out;
     const auto opened = out.open(path(file));
     ASSERT_TRUE(opened) << opened.error().message;
-    const auto made = node::write_export(path(dir), &out, tests::ignore_progress);
+    node::FileBackupOutput output(out);
+    const auto made = node::write_export(path(dir), output, tests::ignore_progress);
     ASSERT_TRUE(made) << made.error().message;
   }
   [[nodiscard]] node::NamedFile open(const std::string& file) const {
@@ -170,34 +171,48 @@ TEST_F(ExportTest, BadLinesAreNamedByNumberAndNothingIsImported) {
   bad[1] = "{";
   bad[2].replace(bad[2].find("[\""), 4, "[\"zz");
   write_lines("y", bad);
-  EXPECT_THAT(refusal("y"), AllOf(HasSubstr("nothing of"), HasSubstr("line 2: it is not JSON"),
+  EXPECT_THAT(refusal("y"), AllOf(HasSubstr("cannot import"), HasSubstr("line 2: not valid JSON"),
                                   HasSubstr("line 3: an id in \"dot\" is not 16 hexadecimal")));
   bad = sound;
   bad.pop_back();
   write_lines("y", bad);
-  EXPECT_THAT(refusal("y"), HasSubstr("it was cut short behind line 5"));
+  EXPECT_THAT(refusal("y"), HasSubstr("it is truncated after line 5"));
   bad.back().resize(20);
   write_lines("y", bad);
-  EXPECT_THAT(refusal("y"), AllOf(HasSubstr("line 5: it is not JSON"), HasSubstr("was cut short")));
+  EXPECT_THAT(refusal("y"),
+              AllOf(HasSubstr("line 5: not valid JSON"), HasSubstr("also truncated")));
   bad = sound;
   bad.push_back(bad[3]);
   write_lines("y", bad);
-  EXPECT_THAT(refusal("y"), HasSubstr("line 7: something follows the end"));
+  EXPECT_THAT(refusal("y"), HasSubstr("line 7: data after the end"));
   bad = sound;
   bad.erase(bad.begin());
   write_lines("y", bad);
-  EXPECT_THAT(refusal("y"), HasSubstr("line 1: the file does not begin as muster export"));
+  EXPECT_THAT(refusal("y"), HasSubstr("line 1: expected the header"));
   EXPECT_THAT(node::check_export(open("x"), "other").error().message,
-              HasSubstr("it is of the cluster test, this peer is of other"));
+              HasSubstr("from cluster test, but this peer is in other"));
+}
+
+TEST_F(ExportTest, AFileSavedOnWindowsImportsAndIsStillVerified) {
+  DiskStore(path("a")).write("k", "p", "before");
+  export_to("a", "x");
+  std::vector<std::string> saved = {"\xef\xbb\xbf\r"};
+  for (const std::string& line : lines("x")) saved.insert(saved.end(), {line + "\r", " \r"});
+  write_lines("y", saved);
+  EXPECT_EQ(import_from("y", "b").changed, 2U);
+  saved[3].replace(saved[3].find("before"), 6, "behind");
+  write_lines("y", saved);
+  EXPECT_THAT(refusal("y"), HasSubstr("line 4: wrong checksum"));
 }
 
 TEST_F(ExportTest, ABackupIsNamedAsWhatItIs) {
   { DiskStore store(path("a")); }
   node::NewFile file;
   ASSERT_TRUE(file.open(path("b")));
-  ASSERT_TRUE(node::write_backup(file, {path("a"), 0}, tests::ignore_progress));
-  EXPECT_THAT(refusal("b"), EndsWith("line 1: this is a backup, not an export; muster restore "
-                                     "makes a store of it"));
+  node::FileBackupOutput output(file);
+  ASSERT_TRUE(node::write_backup(output, {path("a"), 0}, tests::ignore_progress));
+  EXPECT_THAT(refusal("b"),
+              EndsWith("line 1: this is a backup, not an export; use muster restore"));
 }
 
 TEST_F(ExportTest, AnAlteredMissingOrMovedLineIsNamedAndNothingIsImported) {
@@ -216,20 +231,21 @@ TEST_F(ExportTest, AnAlteredMissingOrMovedLineIsNamedAndNothingIsImported) {
   };
   auto altered = sound;
   altered[1].replace(altered[1].find("before"), 6, "behind");
-  EXPECT_THAT(refusal_of(altered), AllOf(HasSubstr("nothing of"), HasSubstr("line 2: its sum"),
-                                         HasSubstr("--hand-edited")));
+  EXPECT_THAT(refusal_of(altered),
+              AllOf(HasSubstr("cannot import"), HasSubstr("line 2: wrong checksum"),
+                    HasSubstr("--hand-edited")));
   auto missing = sound;
   missing.erase(missing.begin() + 2);
-  EXPECT_THAT(refusal_of(missing), HasSubstr("line 3: its sum"));
+  EXPECT_THAT(refusal_of(missing), HasSubstr("line 3: wrong checksum"));
   auto moved = sound;
   std::swap(moved[3], moved[4]);
-  EXPECT_THAT(refusal_of(moved), HasSubstr("line 4: its sum"));
+  EXPECT_THAT(refusal_of(moved), HasSubstr("line 4: wrong checksum"));
   auto counted = sound;
   counted[5].replace(counted[5].find("\"documents\":2"), 13, "\"documents\":3");
-  EXPECT_THAT(refusal_of(counted), HasSubstr("line 6: its sum"));
+  EXPECT_THAT(refusal_of(counted), HasSubstr("line 6: wrong checksum"));
   auto unsealed = sound;
   for (std::string& line : unsealed) line = without_sum(line);
-  EXPECT_THAT(refusal_of(unsealed), HasSubstr("line 1: its sum"));
+  EXPECT_THAT(refusal_of(unsealed), HasSubstr("line 1: wrong checksum"));
 }
 
 TEST_F(ExportTest, WhoeverSaysThatAFileWasEditedGetsItAsItIs) {
@@ -270,7 +286,7 @@ TEST_F(ExportTest, APeerThatNeverRanGetsAStoreWhereTheConfigurationSaysWhose) {
   export_to("a", "x");
   const auto nobody = node::import_into_store(open("x"), node::Taken::kAll, {path("b"), "", ""},
                                               tests::ignore_progress);
-  EXPECT_THAT(nobody.error().message, HasSubstr("name its configuration with --config"));
+  EXPECT_THAT(nobody.error().message, HasSubstr("use --config"));
   EXPECT_FALSE(fs::exists(path("b")));
   EXPECT_EQ(import_from("x", "b").changed, 2U);
   DiskStore store(path("b"), 9);
@@ -297,7 +313,7 @@ TEST_F(ExportTest, TheMembersOfAnotherClusterOfTheSameNameAreNotTaken) {
   };
   EXPECT_THAT(refused({path("b"), "a", "test"}),
               AllOf(HasSubstr("no operator here"), HasSubstr("--channels-only")));
-  EXPECT_THAT(refused({path("b"), "", ""}), HasSubstr("name that with --config"));
+  EXPECT_THAT(refused({path("b"), "", ""}), HasSubstr("use --config"));
   EXPECT_FALSE(fs::exists(path("b")));
 }
 
@@ -312,7 +328,7 @@ TEST_F(ExportTest, NeitherReplacesAFileNorFollowsALink) {
   fs::create_symlink(path("there"), path("link"));
   fs::create_symlink(path("nowhere"), path("dangling"));
   for (const std::string file : {"there", "link", "dangling"}) {
-    EXPECT_THAT(refusal_to(file), HasSubstr("is there already")) << file;
+    EXPECT_THAT(refusal_to(file), HasSubstr("already exists")) << file;
   }
   // Where an attempt is written until it is whole, a link is no way to another file either.
   fs::create_symlink(path("there"), path("x.unfinished"));
@@ -334,18 +350,18 @@ TEST_F(ExportTest, LinesThatNoPeerCouldHaveSentAreRefused) {
     return R"({"document":"k","context":)" + context + R"(,"leaves":[)" + leaves + "]}";
   };
   EXPECT_EQ(fault(document(R"({"0000000000000007":2})", leaf)), "");
-  EXPECT_THAT(fault(document(R"({"0000000000000007":1})", leaf)), HasSubstr("beyond"));
-  EXPECT_THAT(fault(document(R"({"0000000000000000":1})", "")), HasSubstr("nobody"));
+  EXPECT_THAT(fault(document(R"({"0000000000000007":1})", leaf)), HasSubstr("not covered"));
+  EXPECT_THAT(fault(document(R"({"0000000000000000":1})", "")), HasSubstr("is zero"));
   EXPECT_THAT(fault(document(R"({"000000000000000a":1,"000000000000000A":2})", "")),
               HasSubstr("names a replica twice"));
   EXPECT_THAT(fault(document(R"({"0000000000000007":281474976710656})", "")),
               HasSubstr("out of range"));
   EXPECT_NE(fault(document(R"({"0000000000000007":2})", leaf + "," + leaf)), "");
-  EXPECT_THAT(fault(R"({"record":"","value":"v"})"), HasSubstr("no key"));
-  EXPECT_THAT(fault(R"({"record":{"base64":"?"},"value":"v"})"), HasSubstr("no base64"));
+  EXPECT_THAT(fault(R"({"record":"","value":"v"})"), HasSubstr("not a valid key"));
+  EXPECT_THAT(fault(R"({"record":{"base64":"?"},"value":"v"})"), HasSubstr("not valid base64"));
   EXPECT_THAT(fault(R"({"note":"hello"})"), HasSubstr("neither a document nor a record"));
-  EXPECT_THAT(fault("[1]"), HasSubstr("no object"));
-  EXPECT_THAT(fault(std::string(100'000, '[')), HasSubstr("not JSON"));
+  EXPECT_THAT(fault("[1]"), HasSubstr("not a JSON object"));
+  EXPECT_THAT(fault(std::string(100'000, '[')), HasSubstr("not valid JSON"));
 }
 
 RC_GTEST_PROP(ExportLine, AnyTextIsALineOrASentence, (const std::string& text)) {

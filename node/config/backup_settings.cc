@@ -1,0 +1,132 @@
+#include "node/config/backup_settings.h"
+
+#include <cstdlib>
+#include <filesystem>
+#include <initializer_list>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <string_view>
+
+#include "gossip/crypto/noise_keys.h"
+#include "node/config/sections.h"
+#include "node/os/text_file.h"
+#include "node/s3/protocol.h"
+
+namespace node {
+namespace {
+
+// Reads parts of a configuration, with the same rules as load_config().
+struct PartialConfig {
+  PartialConfig(const nlohmann::json& json, const std::string& path)
+      : root(json, "", error),
+        files(path.empty() ? "" : std::filesystem::absolute(path).parent_path(), root, config,
+              inputs) {}
+
+  std::optional<crdt::Error> error;
+  Config config;
+  ConfigInputs inputs;
+  ConfigReader root;
+  ConfigFiles files;
+};
+
+crdt::Result<void> read_config_json(const std::string& path, nlohmann::json& json) {
+  const auto file = read_text_file(path);
+  if (!file) return file.error();
+  return parse_json_file(file->text, path, json);
+}
+
+std::string first_aws_variable(const AwsVariables& variables,
+                               std::initializer_list<std::string_view> names) {
+  for (const std::string_view name : names) {
+    if (const auto found = variables.find(name); found != variables.end()) return found->second;
+  }
+  return "";
+}
+
+std::optional<AwsKeys> aws_keys_in(const AwsVariables& variables) {
+  const AwsKeys keys{first_aws_variable(variables, {"AWS_ACCESS_KEY_ID"}),
+                     first_aws_variable(variables, {"AWS_SECRET_ACCESS_KEY"}),
+                     first_aws_variable(variables, {"AWS_SESSION_TOKEN"})};
+  if (!is_credential(keys.id) || !is_credential(keys.secret)) return std::nullopt;
+  return keys;
+}
+
+crdt::Result<S3Config> s3_access_from(const AwsVariables& variables) {
+  const auto keys = aws_keys_in(variables);
+  if (!keys) {
+    return crdt::Error(
+        "no S3 credentials; add an s3 section to the configuration, or set AWS_ACCESS_KEY_ID and "
+        "AWS_SECRET_ACCESS_KEY");
+  }
+  nlohmann::json section = {{"access_key_id", keys->id},
+                            {"secret_access_key_env", "AWS_SECRET_ACCESS_KEY"},
+                            {"allow_http", true}};  // The URL's scheme is the operator's choice.
+  const auto copy = [&](const char* key, std::initializer_list<std::string_view> names) {
+    const std::string value = first_aws_variable(variables, names);
+    if (!value.empty()) section[key] = value;
+  };
+  copy("region", {"AWS_REGION", "AWS_DEFAULT_REGION"});
+  copy("endpoint", {"AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"});
+  copy("ca_file", {"AWS_CA_BUNDLE"});
+  PartialConfig partial(section, "");
+  load_s3_section(partial.root, partial.files, partial.config);
+  if (partial.error) return crdt::Error("invalid AWS_* variable: " + partial.error->message);
+  S3Config s3 = partial.config.s3.value_or(S3Config{});
+  s3.keys = *keys;
+  return s3;
+}
+
+}  // namespace
+
+AwsVariables read_aws_variables() {
+  AwsVariables variables;
+  for (const char* name :
+       {"AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN", "AWS_REGION",
+        "AWS_DEFAULT_REGION", "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL", "AWS_CA_BUNDLE"}) {
+    const char* value = std::getenv(name);
+    const std::string text(without_padding(value == nullptr ? "" : value));
+    if (!text.empty()) variables[name] = text;
+  }
+  return variables;
+}
+
+crdt::Result<S3Config> load_s3_access(const std::string& path, const AwsVariables& variables) {
+  if (path.empty()) return s3_access_from(variables);
+  nlohmann::json json;
+  if (const auto read = read_config_json(path, json); !read) return read.error();
+  PartialConfig partial(json, path);
+  if (!partial.root.has("s3")) return s3_access_from(variables);
+  partial.config.replica.name = partial.root.name("name");
+  partial.config.replica.gossip.cluster = partial.root.object("peers").name("cluster");
+  load_s3_section(partial.root.object("s3"), partial.files, partial.config);
+  if (partial.error) return crdt::Error(path + ": " + partial.error->message);
+
+  partial.files.run_deferred();
+  S3Config s3 = partial.config.s3.value_or(S3Config{});
+  if (!partial.error) return s3;
+  const auto keys = aws_keys_in(variables);
+  if (!keys) {
+    return crdt::Error(path + ": " + partial.error->message +
+                       "; fix that, or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+  }
+  if (keys->id != s3.keys.id) s3.role.arn.clear();  // The role trusts the configured user.
+  s3.keys = *keys;
+  return s3;
+}
+
+crdt::Result<crdt::Bytes> load_cluster_secret(const std::string& path) {
+  nlohmann::json json;
+  if (const auto read = read_config_json(path, json); !read) return read.error();
+  PartialConfig partial(json, path);
+  const SecretSource source{
+      "peers.cluster_secret_file",
+      partial.files.path(partial.root.object("peers").text_or("cluster_secret_file", ""))};
+  const std::string text = source.is_set() ? partial.files.read(source) : "";
+  if (partial.error) return crdt::Error(path + ": " + partial.error->message);
+  if (!source.is_set()) return {boost::system::in_place_value};
+  const auto key = gossip::private_key_from_hex(text);
+  if (!key) return crdt::Error(source.file + " is not a cluster secret: " + key.error().message);
+  return {boost::system::in_place_value, gossip::view_of(key->bytes)};
+}
+
+}  // namespace node

@@ -1,0 +1,29 @@
+// The settings that `muster backup` and `muster restore` need beyond the location of the store.
+//
+// Unlike load_config(), these functions work when the peer's other files are missing.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "crdt/base/bytes.h"
+#include "crdt/base/result.h"
+#include "node/s3/config.h"
+
+namespace node {
+
+// The values of the standard AWS_* variables that are set and not blank, by name.
+using AwsVariables = std::map<std::string, std::string, std::less<>>;
+
+// Call this before dropping privileges, which clears the environment.
+[[nodiscard]] AwsVariables read_aws_variables();
+
+// Uses the `s3` section of the configuration at `path`. The variables supply the keys if that
+// section's secret cannot be read, and all settings if `path` is empty or has no such section.
+[[nodiscard]] crdt::Result<S3Config> load_s3_access(const std::string& path,
+                                                    const AwsVariables& variables);
+
+// Returns an empty secret if the configuration at `path` names none.
+[[nodiscard]] crdt::Result<crdt::Bytes> load_cluster_secret(const std::string& path);
+
+}  // namespace node
