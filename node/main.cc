@@ -17,6 +17,7 @@
 #include "node/cli/app/onboard.h"
 #include "node/cli/app/personas.h"
 #include "node/cli/bench/bench.h"
+#include "node/cli/bootstrap/bootstrap.h"
 #include "node/cli/cluster/admins.h"
 #include "node/cli/cluster/init.h"
 #include "node/cli/cluster/invite.h"
@@ -91,7 +92,7 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   };
   using namespace node::cli;
   group("Try it", {add_demo, add_slack, add_bench});
-  group("Run a peer", {add_init, add_join, add_serve, add_status, add_doctor});
+  group("Run a peer", {add_init, add_join, add_bootstrap, add_serve, add_status, add_doctor});
   group("Run a cluster", {add_invite, add_peers, add_admins, add_sign_ins, add_config, add_forget});
   group("Manage the Slack app", {add_manifest, add_onboard, add_personas});
   group("Work with incidents", {add_ir, add_apply, add_models, add_replay, add_events});

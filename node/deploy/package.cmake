@@ -13,7 +13,9 @@ install(FILES README.md ARCHITECTURE.md CONTRIBUTING.md LICENSE ${deploy}/debian
         DESTINATION share/doc/muster)
 install(DIRECTORY docs DESTINATION share/doc/muster)
 install(FILES ${deploy}/haproxy.cfg ${deploy}/kubernetes.yaml ${deploy}/iam-policy.json
-              ${deploy}/gitea-bridge.mjs
+              ${deploy}/gitea-bridge.mjs ${deploy}/Containerfile ${deploy}/compose.yaml
+              ${deploy}/compose-haproxy.cfg ${deploy}/prometheus-alerts.yaml
+              ${deploy}/grafana-dashboard.json
         DESTINATION share/doc/muster/node/deploy)
 
 # Debian wants these compressed, without a time in them.

@@ -196,6 +196,7 @@ SystemFacts Server::measure(const HttpRequest& request) {
   facts.link_bytes_received = peers_->bytes_received();
   facts.export_error = outbound_->telemetry().export_error();
   facts.config = reloader_.status();
+  facts.backup = outbound_->backup_status();
   if (request.target.starts_with("/metrics")) {
     facts.metrics = outbound_->telemetry().to_prometheus();
     if (socket_mode_) facts.metrics += socket_mode_->metrics();

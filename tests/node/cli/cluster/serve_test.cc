@@ -255,7 +255,8 @@ TEST_F(ServeTest, ADamagedStoreIsOneSentenceAndExitCode2) {
   std::ofstream(dir + "/store/data.mdb") << std::string(10'000, 'x');
   Command node(serve());
   EXPECT_EQ(node.finish(), 2);
-  EXPECT_THAT(node.output, AllOf(HasSubstr("is no usable store"), HasSubstr("restore a backup")));
+  EXPECT_THAT(node.output,
+              AllOf(HasSubstr("is not a usable store"), HasSubstr("restore a backup")));
   EXPECT_EQ(std::count(node.output.begin(), node.output.end(), '\n'), 1);
 }
 
