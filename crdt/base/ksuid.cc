@@ -90,7 +90,7 @@ Result<Ksuid> parse_ksuid(std::string_view text) {
     const std::size_t digit = kDigits.find(c);
     if (digit == std::string_view::npos) return Error("a KSUID consists of digits and letters");
     if (!multiply_add(words, kBase, static_cast<std::uint32_t>(digit))) {
-      return Error("this text is past the greatest KSUID");
+      return Error("the KSUID is out of range");
     }
   }
   return from_words(words);

@@ -47,7 +47,7 @@ Result<std::vector<CodedSymbol>> decode_symbols(BytesView bytes, SymbolForm form
   std::vector<CodedSymbol> symbols;
   ByteReader in(bytes);
   while (!in.at_end() && !in.bad()) {
-    if (symbols.size() == kSymbolsMax) return Error("too many symbols of a sketch");
+    if (symbols.size() == kSymbolsMax) return Error("too many sketch symbols");
     CodedSymbol symbol;
     symbol.items = in.number();
     if (form == SymbolForm::kCounted) {
@@ -56,7 +56,7 @@ Result<std::vector<CodedSymbol>> decode_symbols(BytesView bytes, SymbolForm form
     }
     symbols.push_back(symbol);
   }
-  if (in.bad()) return Error("a sketch is cut off");
+  if (in.bad()) return Error("a truncated sketch");
   return {boost::system::in_place_value, std::move(symbols)};
 }
 

@@ -291,11 +291,12 @@ LeafReader::LeafReader(BytesView group) : in_(group), left_(in_.varint()), whole
 bool LeafReader::next(Leaf& leaf) {
   if (left_ == 0 && in_.at_end()) return false;
   const std::uint64_t said = in_.varint();
-  if (left_ == 0 || in_.bad()) return fail("leaf group is cut off or goes on behind its end");
+  if (left_ == 0 || in_.bad()) return fail("leaf group is truncated or has trailing bytes");
   const bool alike = !whole_ && said % 2 != 0;
   const std::uint64_t shared = whole_ ? said : said / 2;
   if (alike && leaf.path.empty()) return fail("first leaf refers to one before it");
-  if (shared > leaf.path.size()) return fail("leaf shares more of a path than there is");
+  if (shared > leaf.path.size())
+    return fail("leaf's shared prefix is longer than the previous path");
   --left_;
   leaf.path.resize(shared);
   leaf.path += in_.short_run();
@@ -308,7 +309,7 @@ bool LeafReader::next(Leaf& leaf) {
     leaf.stamp.author = in_.short_run();
   }
   leaf.value = in_.short_run();
-  if (in_.bad()) return fail("leaf group is cut off or goes on behind its end");
+  if (in_.bad()) return fail("leaf group is truncated or has trailing bytes");
   const char* fault = fault_of(leaf);
   return fault == nullptr || fail(fault);
 }

@@ -246,7 +246,7 @@ void write_compact(ByteWriter& out, const Delta& delta, SentNames& names) {
 
 Result<Delta> read_compact(ByteReader& in, const HeardNames& names) {
   Delta delta = Reader(in, names).read();
-  if (in.bad()) return Error("compact delta is malformed or breaks a bound");
+  if (in.bad()) return Error("compact delta is malformed or exceeds a limit");
   if (const char* fault = fault_of(delta); fault != nullptr) return Error(fault);
   return delta;
 }

@@ -104,7 +104,7 @@ Result<HandledMark> decode_mark(BytesView bytes) {
   const bool fits = note.size() <= HandledMark::kNoteBytesMax &&
                     author.size() <= HandledMark::kPackedAuthorBytesMax;
   const bool named = dot.replica != ReplicaId{} && dot.counter > 0;
-  if (!in.at_end() || !fits || !named) return Error("handled mark makes no sense");
+  if (!in.at_end() || !fits || !named) return Error("idempotency marker is malformed");
   return HandledMark{request, dot, rank, ShortBytes<HandledMark::kNoteBytesMax>(note),
                      ShortBytes<HandledMark::kPackedAuthorBytesMax>(author)};
 }

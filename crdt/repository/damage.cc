@@ -23,7 +23,7 @@ Result<Damage> decode_damage(BytesView bytes) {
   if (!known) return known.error();
   damage.known = std::move(*known);
   while (!in.bad() && !in.at_end()) damage.asked.emplace(in.run());
-  if (in.bad()) return Error("the note of a damaged document is damaged");
+  if (in.bad()) return Error("the repair state of a damaged document is unreadable");
   return damage;
 }
 

@@ -31,11 +31,11 @@ Result<DocumentHeader> decode_header(BytesView bytes) {
     const auto& entries = header.context.entries();
     const bool ascends = entries.empty() || entries.back().first < replica;
     if (!ascends || replica == ReplicaId{} || counter == 0) {
-      return Error("header of a document makes no sense");
+      return Error("document header is malformed");
     }
     header.context.advance(replica, counter);
   }
-  if (!in.at_end()) return Error("header of a document is cut off");
+  if (!in.at_end()) return Error("document header is truncated");
   return header;
 }
 

@@ -50,7 +50,7 @@ Result<void> Repository::scan_log(std::uint64_t after,
 
 Result<LogRow> Repository::log_row(std::uint64_t seq) {
   const auto sealed = txn_->get(keyspace::log(seq));
-  if (!sealed) return Error("row " + std::to_string(seq) + " of the replication log is not there");
+  if (!sealed) return Error("row " + std::to_string(seq) + " of the replication log is missing");
   const Result<BytesView> value = open_value(*sealed);
   Result<LogRow> row = value ? decode_log_row(*value) : value.error();
   if (!row) return damaged_log_row(seq);

@@ -68,34 +68,34 @@ std::size_t Repository::part_of(BytesView key) { return hash64(key) % kParts; }
 // --- what is found ---
 
 Error Repository::damaged_document(const std::string& key) {
-  Error error("document " + key + " is damaged in this peer's store (a checksum is wrong)");
+  Error error("document " + key + " is damaged in this peer's store (checksum mismatch)");
   if (run_ == ReplicaId{} || (damages_.contains(key) && !damages_.at(key).healed)) return error;
   ++damage_counts_.found;
   Remains remains = remains_of(key);
   Damage damage{run_, remains.header_lost, false, std::move(remains.known), {}, {}};
   damages_.insert_or_assign(key, std::move(damage));
   put_damage(key);
-  news_.push_back(error.message + "; its peers are asked for it");
+  news_.push_back(error.message + "; requesting it from other peers");
   return error;
 }
 
 Error Repository::damaged_record(BytesView key) {
-  Error error("record " + named(key) + " is damaged in this peer's store (its checksum is wrong)");
+  Error error("record " + named(key) + " is damaged in this peer's store (checksum mismatch)");
   const bool room = damaged_records_.size() < kDamagedRecordsMax;
   if (run_ == ReplicaId{} || !room || damaged_records_.contains(Bytes(key))) return error;
   ++damage_counts_.found;
   damaged_records_.emplace(key, std::set<Bytes>());
-  news_.push_back(error.message + "; its peers are asked for it");
+  news_.push_back(error.message + "; requesting it from other peers");
   return error;
 }
 
 Error Repository::damaged_log_row(std::uint64_t seq) {
   Error error("row " + std::to_string(seq) +
-              " of the replication log is damaged in this peer's store (its checksum is wrong)");
+              " of the replication log is damaged in this peer's store (checksum mismatch)");
   if (!lost_rows_.insert(seq).second) return error;
   ++damage_counts_.found;
   walk_due_ = true;
-  news_.push_back(error.message + "; it is written anew");
+  news_.push_back(error.message + "; rewriting it");
   return error;
 }
 
@@ -205,12 +205,12 @@ Result<void> Repository::take_over(const std::string& key, const std::set<Bytes>
   damage_counts_.healed += 1;
   const std::string lost = covered ? "" : joined(remains.lost_groups);
   if (!covered) ++damage_counts_.lost;
-  news_.push_back(
-      "document " + key + " is healed" +
-      (covered ? " from its peers"
-       : lost.empty()
-           ? "; no peer had all of it: what only this peer had removed is there again"
-           : "; no peer had all of it: what only this peer held of " + lost + " is lost"));
+  news_.push_back("document " + key + " was repaired" +
+                  (covered        ? " from other peers"
+                   : lost.empty() ? "; no peer had a complete copy, so values that only this peer "
+                                    "had removed have reappeared"
+                                  : "; no peer had a complete copy, so unreplicated data in " +
+                                        lost + " is lost"));
   replace(key, healed);
   follow_horizon(key, healed.document);
   if (healed.document.empty()) {  // Nobody knows of it.
@@ -281,7 +281,7 @@ void Repository::replace_damaged(const Record& record) {
   account_healed(row, digest_of(record.key, record.value));
   ++damage_counts_.healed;
   if (damaged_records_.erase(record.key) == 0) ++damage_counts_.found;
-  news_.push_back("record " + named(record.key) + " is healed from a peer");
+  news_.push_back("record " + named(record.key) + " was repaired from another peer");
 }
 
 void Repository::heal_record_without(const Bytes& key, const Bytes& peer,
@@ -298,7 +298,7 @@ void Repository::give_up_record(const Bytes& key) {
   --digest_.records;
   doubt_digest();
   ++damage_counts_.lost;
-  news_.push_back("record " + named(key) + " is lost: no peer holds a sound copy");
+  news_.push_back("record " + named(key) + " is lost: no peer has an intact copy");
 }
 
 void Repository::judge_damages(const std::set<Bytes>& peers) {
@@ -306,7 +306,7 @@ void Repository::judge_damages(const std::set<Bytes>& peers) {
   for (const auto& [key, damage] : damages_) documents.push_back(key);
   for (const std::string& key : documents) {
     const auto judged = damages_.at(key).healed ? Result<void>() : take_over(key, peers);
-    if (!judged) news_.push_back("cannot heal document " + key + ": " + judged.error().message);
+    if (!judged) news_.push_back("cannot repair document " + key + ": " + judged.error().message);
     if (damages_.contains(key)) drop_if_confirmed(key, peers);
   }
   std::vector<Bytes> records;
@@ -373,7 +373,7 @@ void Repository::walk_document(const std::string& key, const OnItem& on_item) {
     ++damage_counts_.found;
     ++damage_counts_.healed;
     news_.push_back("document " + key +
-                    " was damaged in this peer's store; it is healed from memory");
+                    " was damaged in this peer's store; it was repaired from memory");
     document = read_rows(key, seq);
   }
   if (!document) {

@@ -62,7 +62,7 @@ Result<void> Repository::open() {
   catching_up_.clear();
   if (const auto sealed = txn_->get(keyspace::catching_up())) {
     const Result<BytesView> why = open_value(*sealed);
-    catching_up_ = why ? std::string(*why) : "its mark is damaged";
+    catching_up_ = why ? std::string(*why) : "the stored catch-up state is damaged";
   }
   digest_sound_ = !txn_->get(keyspace::uncounted());
   const std::string horizon(kHorizonKey);
@@ -134,7 +134,7 @@ Result<Document> Repository::read_rows(const std::string& key, std::uint64_t& se
   const auto covered = [&](const auto& one) { return context.covers(one.dot); };
   if (!std::all_of(leaves.begin(), leaves.end(), covered) ||
       !std::all_of(marks.begin(), marks.end(), covered)) {
-    return Error("a leaf is not covered");
+    return Error("a leaf is not covered by the version vector");
   }
   return Document(std::move(context), std::move(leaves), marks);
 }

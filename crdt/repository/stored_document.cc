@@ -14,7 +14,7 @@
 namespace crdt {
 namespace {
 
-constexpr const char* kTooLarge = "it is larger than a document may be";
+constexpr const char* kTooLarge = "it exceeds the document size limit";
 
 }  // namespace
 
@@ -29,7 +29,7 @@ struct StoredDocument::Judged {
 const char* StoredDocument::judge(const Row& row, Judged& judged) {
   if (keyspace::is_mark(row.name)) {
     const Result<HandledMark> mark = decode_mark(row.value);
-    if (!mark) return "a mark makes no sense";
+    if (!mark) return "an idempotency marker is malformed";
     as_here_ = as_here_ && keyspace::is_mark_of(row.name, mark->dot);
     judged.dots.push_back(mark->dot);
     judged.octets += Document::kLeafOctets;
@@ -54,7 +54,7 @@ const char* StoredDocument::judge(const Row& row, Judged& judged) {
     judged.path = leaf.path;
     before = leaf.dot;
   }
-  if (group.fault() != nullptr) return "a group makes no sense";
+  if (group.fault() != nullptr) return "a leaf group is malformed";
   as_here_ = as_here_ && leaves > 0;
   return nullptr;
 }
@@ -69,7 +69,8 @@ Result<StoredDocument> StoredDocument::read(BytesView bytes) {
   while (!in.at_end() && !in.bad()) {
     const Row row{in.short_run(1 + kPathBytesMax), in.short_run()};
     const bool ascends = stored.rows_.empty() || stored.rows_.back().name < row.name;
-    if (in.bad() || !row.name.starts_with('\0') || !ascends) return Error("its rows do not ascend");
+    if (in.bad() || !row.name.starts_with('\0') || !ascends)
+      return Error("its rows are out of order");
     if (const char* fault = stored.judge(row, judged)) return Error(fault);
     stored.rows_.push_back(row);
   }
@@ -77,14 +78,14 @@ Result<StoredDocument> StoredDocument::read(BytesView bytes) {
   const auto& entries = stored.context_.entries();
   const bool counts = std::all_of(entries.begin(), entries.end(),
                                   [](const auto& entry) { return entry.second <= kCounterMax; });
-  if (!counts) return Error("its context makes no sense");
+  if (!counts) return Error("its version vector is malformed");
   const std::size_t octets = judged.octets + entries.size() * Document::kEntryOctets;
   if (octets > Document::kOctetsMax) return Error(kTooLarge);
   std::sort(dots.begin(), dots.end());
   const bool twice = std::adjacent_find(dots.begin(), dots.end()) != dots.end();
   const bool covered = std::all_of(dots.begin(), dots.end(),
                                    [&](const Dot& dot) { return stored.context_.covers(dot); });
-  if (twice || !covered || stored.context_.empty()) return Error("its dots make no sense");
+  if (twice || !covered || stored.context_.empty()) return Error("its dots are inconsistent");
   return stored;
 }
 

@@ -23,7 +23,7 @@ Result<Key> key_from_hex(std::string_view text) {
   Key key;
   if (whole) std::copy(octets.begin(), octets.end(), key.bytes.begin());
   sodium_memzero(octets.data(), octets.size());
-  if (!whole) return Error{"a key is 64 hexadecimal digits"};
+  if (!whole) return Error{"a key must be 64 hexadecimal digits"};
   return key;
 }
 

@@ -93,7 +93,7 @@ Result<bool> SecureChannel::fill(BytesView& bytes) {
     return Error{"a handshake message of " + std::to_string(length) + " bytes is over the limit"};
   }
   if (length < (open ? kTransportMessageBytesMin : kKeyBytes)) {
-    return Error{"a message of " + std::to_string(length) + " bytes is too short to be one"};
+    return Error{"a message of " + std::to_string(length) + " bytes is too short"};
   }
   take(bytes, kLengthBytes + length);
   return message_.size() == kLengthBytes + length;
@@ -137,7 +137,7 @@ Result<void> SecureChannel::admit(Bytes payload) {
   const PublicKey& key = *handshake_->remote_static();
   if (!allowed_(key, payload)) {
     const bool dialled = role_ == Role::kInitiator;
-    return Error{(dialled ? "another peer answers there, with the key " : "unknown key ") +
+    return Error{(dialled ? "a different peer answered, with the key " : "unknown key ") +
                  to_hex(key)};
   }
   remote_static_ = key;
@@ -170,8 +170,8 @@ Result<void> SecureChannel::end_of_stream() {
   const bool established = state_ == State::kOpen;
   const bool between = message_.empty() && frame_.empty();
   close(Error{established && between ? "the stream has ended"
-              : established          ? "the stream broke off inside a frame"
-                                     : "the stream broke off inside the handshake"});
+              : established          ? "the stream ended inside a frame"
+                                     : "the stream ended inside the handshake"});
   if (established && between) return {};
   return failure_;
 }

@@ -50,7 +50,7 @@ inline constexpr std::size_t kPartBytesMax = kNoiseMessageBytesMax - kTagBytes -
 
 // Why an initiator gives up at the first answer. The prologue holds cluster id and wire version.
 inline constexpr std::string_view kOtherPrologue =
-    "what answers there is of a cluster with another name, speaks another version, or is no peer";
+    "the remote end has a different cluster name or protocol version, or is not a Muster peer";
 
 struct SecureChannelConfig {
   Role role = Role::kInitiator;

@@ -117,9 +117,9 @@ void Peer::unite(Link& link, const std::string& key, const crdt::Fragment& fragm
   changed_ = true;
   push(outcome->seq, change);
   note(Severity::kWarning,
-       "document " + key + " was not the same at " + link.name +
-           " under the same vector: a machine went back in time while it ran, " +
-           "or its memory is bad; what either held is kept");
+       "document " + key + " differed on " + link.name +
+           " under the same version vector, which indicates a VM snapshot rollback " +
+           "or faulty memory; both versions were merged");
 }
 
 }  // namespace gossip

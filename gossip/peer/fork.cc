@@ -89,8 +89,8 @@ void Peer::name_witness() {
   for (const auto& [key, target] : targets_) {
     if (view_of(key.bytes) != repository_.witness()) continue;
     count_refusal(target.config.name +
-                  " knew of changes by this peer that were not here, so a new run began: unless "
-                  "this machine was put back to a snapshot, that was a lie");
+                  " reported changes by this peer that were missing here, so a new epoch began; "
+                  "unless this machine was restored from a snapshot, that peer is faulty");
   }
 }
 
@@ -99,7 +99,7 @@ void Peer::name_witness() {
 Peer::Verdict Peer::went_back(Instant now, const Link& link) {
   const int times = key_of(link) == repository_.witness() ? kSameWitnessAfter : 1;
   if (!began_ || now - *began_ < times * config_.run_min) {
-    return "it knows of changes by this process that were never made";
+    return "it reported changes that this process never made";
   }
   went_back_ = true;
   std::map<std::string, std::uint64_t> behind;
@@ -109,11 +109,11 @@ Peer::Verdict Peer::went_back(Instant now, const Link& link) {
   unshared_ = {};
   repository_.disown_run(key_of(link));
   repository_.want_new_run();
-  const std::string found = "this machine's memory went back in time while it ran, or " +
-                            link.name + " lies: it holds changes by this process that are not here";
+  const std::string found = "this machine was restored from a memory snapshot, or " + link.name +
+                            " is faulty: it has changes by this process that are missing here";
   repository_.set_catching_up(found);
   announce_standing();
-  note(Severity::kWarning, found + ". What was written since is kept, and a new run begins");
+  note(Severity::kWarning, found + "; keeping recent writes and starting a new epoch");
   return std::nullopt;
 }
 

@@ -26,7 +26,7 @@ Peer::Verdict Peer::on(Instant now, Link& link, const FragmentPart& part) {
   if (!repaired && !part.missed && !link.receiver.wants_document(part.key)) return std::nullopt;
   Bytes& bytes = link.fragments[part.key];
   if (part.index != bytes.size() / kFragmentPartMax) {
-    if (!repaired) return "it sent parts of a fragment unordered";
+    if (!repaired) return "it sent parts of a fragment out of order";
     // It was asked twice, the first time before a scan that began since.
     if (part.index != 0) return std::nullopt;
     link.fragment_bytes -= bytes.size();
@@ -37,7 +37,7 @@ Peer::Verdict Peer::on(Instant now, Link& link, const FragmentPart& part) {
   }
   bytes += part.bytes;
   link.fragment_bytes += part.bytes.size();
-  if (link.fragment_bytes > kFragmentBytesMax) return "it sent fragments without an end";
+  if (link.fragment_bytes > kFragmentBytesMax) return "it sent fragments over the size limit";
   link.stuck_at = now + kStuckAfter;
   if (!part.last) return std::nullopt;
   const Bytes whole = std::move(bytes);
@@ -92,7 +92,7 @@ Peer::Verdict Peer::on(Instant now, Link& link, const Records& records) {
   if (change.records.empty()) return std::nullopt;  // No progress: it could go on for ever.
   link.stuck_at = now + kStuckAfter;
   if (holds_forged(link, change)) change = without_forged(change);
-  if (!fits_offer(change)) return "it sent more records at once than an offer can name";
+  if (!fits_offer(change)) return "it sent too many records at once";
   const auto outcome = repository_.apply(change, {link.hello->run, 0});
   if (!outcome) return without_blame(link, "cannot store its records: " + outcome.error().message);
   if (outcome->seq != 0) {

@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "crdt/base/instant.h"
@@ -15,6 +16,7 @@
 #include "gossip/crypto/secure_channel.h"
 #include "gossip/protocol/link_id.h"
 #include "gossip/protocol/message.h"
+#include "gossip/roster/entry.h"
 #include "gossip/sync/answer_queue.h"
 #include "gossip/sync/log_receiver.h"
 #include "gossip/sync/log_sender.h"
@@ -40,7 +42,7 @@ struct Link {
   crdt::Instant sent;                  // When bytes last went out.
   crdt::Instant rekeyed;               // When this side last changed its key.
   std::string address;                 // The dialled one; empty when accepted.
-  std::string from;                    // Of an accepted one: where it comes from, for people.
+  std::string from;                    // The remote end of an accepted link or a seed dial.
   crdt::Bytes first;     // Of an accepted one, until it is known for a peer's or a joiner's.
   bool greeted = false;  // It is.
 
@@ -124,6 +126,27 @@ struct Link {
   bool links_changed = false;
   std::optional<crdt::Instant> lingers_until;
 };
+
+// A joining peer's connection, until its request is answered.
+struct JoinLink {
+  crdt::Instant opened;
+  crdt::Bytes hail;  // The part of the join preamble received so far.
+  TokenId token{};
+  std::optional<SecureChannel> channel;
+};
+
+// An open Inquiry: which peers hold everything that the asker's log held at `seq`?
+struct Question {
+  std::optional<LinkId> asker;  // Absent if this peer asked.
+  std::uint64_t seq = 0;
+  bool passed_on = false;  // This peer holds it all and has forwarded the inquiry.
+  crdt::Instant until;
+  std::size_t named = 0;                            // Peers named in all answers so far.
+  std::vector<std::pair<LinkId, Holding>> answers;  // Held until their peers' data has arrived.
+};
+
+// Returns the "host:port" at which this side reached the peer, or "" for an accepted link.
+[[nodiscard]] std::string dialed_address(const Link& link);
 
 // What its peer is called in the store. REQUIRES an established channel.
 [[nodiscard]] crdt::Bytes key_of(const Link& link);

@@ -6,6 +6,7 @@
 #include "crdt/base/deadline.h"
 #include "crdt/base/planted.h"
 #include "gossip/peer/peer.h"
+#include "gossip/protocol/seed_dial.h"
 #include "gossip/protocol/wire.h"
 #include "gossip/roster/introduction.h"
 
@@ -35,17 +36,27 @@ Bytes link_prologue(std::string_view cluster) {
   return "muster wire " + std::to_string(kWireVersion) + " cluster " + std::string(cluster);
 }
 
-std::unique_ptr<Link> Peer::make_link(Instant now, LinkId id, const Target* dialled) {
+std::string dialed_address(const Link& link) {
+  const std::optional<std::string> seed = seed_of_dial(link.address);
+  if (!seed) return link.address;
+  return link.from.empty() ? *seed : link.from;
+}
+
+// `address` is empty for an accepted link. `dialled` is null for that and for a seed dial.
+std::unique_ptr<Link> Peer::make_link(Instant now, LinkId id, const std::string& address,
+                                      const Target* dialled) {
+  const bool initiates = !address.empty();
   SecureChannelConfig channel;
-  channel.role = dialled ? Role::kInitiator : Role::kResponder;
+  channel.role = initiates ? Role::kInitiator : Role::kResponder;
   channel.handshake.prologue = link_prologue(config_.cluster);
   channel.handshake.static_key = config_.identity;
   channel.handshake.static_public = public_key_;
   channel.payload =
-      dialled ? introduce(config_.software, roster_.lineage(public_key_)) : config_.software;
+      initiates ? introduce(config_.software, roster_.lineage(public_key_)) : config_.software;
   const std::optional<PublicKey> expected =
       dialled ? std::optional(dialled->config.public_key) : std::nullopt;
-  channel.allowed = [this, expected](const PublicKey& key, crdt::BytesView payload) {
+  channel.allowed = [this, expected, address](const PublicKey& key, crdt::BytesView payload) {
+    if (seed_of_dial(address)) return wanted_at_seed(address, key);
     if (!expected && target_of(key) == nullptr) meet(key, records_in(payload));
     if (!expected && roster_.removed(key)) {
       return !crdt::planted(crdt::Bug::kRemovedNotTold);  // To be told so.
@@ -66,12 +77,12 @@ void Peer::link_opened(Instant now, LinkId id, const std::string& address,
     if (target.dialling && target.config.address == address) dialled = &target;
   }
   // What this side dialled is no stranger's: it must not wait for room.
-  if (address.empty() ? full() : dialled == nullptr) {
+  if (address.empty() ? full() : (dialled == nullptr && !seed_of_dial(address))) {
     output_.closes.push_back(id);
     if (!address.empty()) return;  // Whoever is there was removed meanwhile.
-    return note(Severity::kWarning, "closed a new link: too many have not shown their key");
+    return note(Severity::kWarning, "rejected a connection: too many handshakes are in progress");
   }
-  std::unique_ptr<Link> link = make_link(now, id, dialled);
+  std::unique_ptr<Link> link = make_link(now, id, address, dialled);
   link->address = address;
   link->from = from;
   const Bytes first = link->channel.start();
@@ -116,7 +127,7 @@ void Peer::caught_lying(Instant now, Link& link, const std::string& what) {
 
 void Peer::blame(Target& liar, const std::string& what) {
   ++liar.lies;
-  count_refusal(liar.config.name + " broke a rule: " + what);
+  count_refusal(liar.config.name + " violated the protocol: " + what);
 }
 
 Peer::Verdict Peer::without_blame(Link& link, std::string why) {
@@ -139,6 +150,7 @@ void Peer::forget(Instant now, Link& link) {
     const bool was_dialled = !link.address.empty() && target.config.address == link.address;
     if (target.link == link.id) {
       target.link.reset();
+      address_book_.unlinked(key);
       target.their_head = link.their_head;
       if (link.sender.resumed()) target.told = link.sender.told();
       target.lost = true;
@@ -162,6 +174,8 @@ void Peer::drop(Instant now, LinkId id, const std::string& reason) {
     note(Severity::kWarning, "dropped the link with " + link.name + ": " + reason);
   } else if (link.address.empty()) {
     note_stranger(now, link, reason);
+  } else if (seed_of_dial(link.address)) {
+    if (reason == kOtherPrologue) note_seed(link.address, reason);
   } else {
     unreached(link.address, reason);
   }
@@ -177,10 +191,9 @@ void Peer::link_closed(Instant now, LinkId id, const std::string& reason) {
   if (link.hello) {
     note(Severity::kInfo, "link with " + link.name + " closed: " + reason);
   } else if (!link.address.empty()) {
-    unreached(
-        link.address,
-        reason +
-            " before the handshake was over; does it list this node's key, and has its disk room?");
+    unreached(link.address, reason +
+                                " during the handshake; check that it knows this peer's key and "
+                                "that its disk is not full");
   }
   forget(now, link);
 }
@@ -219,6 +232,7 @@ void Peer::dial_again(Instant now, Target& target) {
 }
 
 void Peer::dial_failed(Instant now, const std::string& address, const std::string& reason) {
+  if (seed_of_dial(address)) return note_seed(address, reason);
   for (auto& [key, target] : targets_) {
     if (!target.dialling || target.config.address != address) continue;
     target.dialling = false;
@@ -274,7 +288,7 @@ void Peer::tend_links(Instant now) {
   std::vector<LinkId> ids;
   for (const auto& [id, join] : joins_) ids.push_back(id);
   for (const LinkId id : std::exchange(ids, {})) {
-    if (joins_.at(id).opened + kHandshakeMax <= now) end_join(id, "it did not join in time");
+    if (joins_.at(id).opened + kHandshakeMax <= now) end_join(id, "it timed out");
   }
   for (const auto& [id, link] : links_) ids.push_back(id);
   for (const LinkId id : ids) {
@@ -283,12 +297,14 @@ void Peer::tend_links(Instant now) {
       output_.closes.push_back(id);
       forget(now, link);
     } else if (!link.hello && link.opened + kHandshakeMax <= now) {
-      drop(now, id, "no handshake within " + std::to_string(kHandshakeMax.count()) + " s");
+      drop(now, id,
+           "the handshake timed out after " + std::to_string(kHandshakeMax.count()) + " s");
     } else if (link.asked && *link.asked + 2 * config_.ping_after <= now) {
-      drop(now, id, "nothing heard in answer to a ping");
+      drop(now, id, "no response to a ping");
     } else if (link.stuck_at && *link.stuck_at <= now) {
-      count_refusal(link.name + " did not send what it had offered");  // It may be slow, no liar.
-      drop(now, id, "what it offered does not come");
+      count_refusal(link.name +
+                    " did not send the data that it offered");  // It may be slow, no liar.
+      drop(now, id, "timed out waiting for the data that it offered");
     } else if (link.hello) {
       tend_link(now, link);
     }

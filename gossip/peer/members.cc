@@ -46,7 +46,7 @@ void Peer::tend_members(Instant now) {
   for (const MemberId id : output.lied) {
     Target* target = target_of(id);
     if (target == nullptr) continue;
-    blame(*target, "it names an incarnation that nobody can have");
+    blame(*target, "it sent an impossible incarnation number");
     if (target->lies == 1) note(Severity::kWarning, last_refusals_.back());  // Its link stays.
   }
   for (const MemberId id : output.changed) follow(now, id);
@@ -59,8 +59,8 @@ void Peer::follow(Instant now, MemberId id) {
   if (member->state == Liveness::kDead) {
     if (std::exchange(target->noted_dead, true)) return;
     chosen_ = false;
-    note(Severity::kInfo, target->config.name + " is dead: nobody hears from it");
-    if (target->link) drop(now, *target->link, "whoever probed it found it dead");
+    note(Severity::kInfo, target->config.name + " is dead: it does not respond to probes");
+    if (target->link) drop(now, *target->link, "it was declared dead");
   } else if (member->state == Liveness::kAlive && std::exchange(target->noted_dead, false)) {
     chosen_ = false;
     note(Severity::kInfo, target->config.name + " is alive");

@@ -46,12 +46,13 @@ std::size_t memory_of(const crdt::Change& change) {
 }  // namespace
 
 Peer::Verdict Peer::on(Instant now, Link& link, const Message& message) {
-  if (!link.hello && !std::holds_alternative<Hello>(message)) return "it did not begin with Hello";
+  if (!link.hello && !std::holds_alternative<Hello>(message))
+    return "its first message was not Hello";
   return std::visit([&](const auto& kind) { return on(now, link, kind); }, message);
 }
 
 Peer::Verdict Peer::on(Instant now, Link& link, const Hello& hello) {
-  if (link.hello) return "it said Hello twice";
+  if (link.hello) return "it sent Hello twice";
   if (hello.run == self_) return "it announces this process's own replica id";
   for (const auto& [id, other] : links_) {
     // Its changes would pass for the other's, and its cursor for the other's log.
@@ -80,11 +81,10 @@ Peer::Verdict Peer::on(Instant now, Link& link, const Hello& hello) {
   target->lost = false;
   membership_.set_features(member_of(*link.channel.remote_static()), hello.features);
   membership_.link_up(now, member_of(*link.channel.remote_static()));
-  note(Severity::kInfo, "linked with " + link.name);
+  record_link(link, *target);
   if (self() == nullptr && hello.letter != 0 && hello.letter == config_.letter) {
-    note(Severity::kWarning, link.name + " has this peer's letter in task numbers, " +
-                                 std::string(1, hello.letter) +
-                                 ": give one of them another in its configuration");
+    note(Severity::kWarning, link.name + " has the same task-number suffix as this peer, " +
+                                 std::string(1, hello.letter) + "; change `letter` on one of them");
   }
   compare_secrets(link, *target);
   announce_links();
@@ -100,13 +100,13 @@ void Peer::compare_secrets(const Link& link, const Target& target) {
   const SecretMarks own = secrets();
   if (differ(target.secrets.signing, own.signing)) {
     note(Severity::kWarning, link.name +
-                                 " has another signing secret of Slack's than this peer: "
-                                 "Slack's requests are refused by one of both");
+                                 " has a different Slack signing secret; either it or this peer "
+                                 "will reject Slack's requests");
   }
   if (differ(target.secrets.cluster, own.cluster)) {
-    note(Severity::kWarning, link.name +
-                                 " has another cluster secret than this peer: whom one of "
-                                 "both invites cannot join at the other");
+    note(Severity::kWarning,
+         link.name +
+             " has a different cluster secret; copy the same cluster secret file to every peer");
   }
 }
 
@@ -117,7 +117,7 @@ void Peer::look_for_double(Instant now, Target& target, crdt::ReplicaId run) {
   if (run == target.run_before) {
     if (!target.doubled_at) {
       note(Severity::kWarning, "two processes have the key of " + target.config.name +
-                                   " and take its place in turns: one of them is a copy");
+                                   " and keep replacing each other; stop the copy");
     }
     target.doubled_at = now;
   }
@@ -196,8 +196,8 @@ Peer::Verdict Peer::on(Instant now, Link& link, const Linked& linked) {
   }
   if (linked.doubled) {
     if (!doubled()) {
-      note(Severity::kWarning, "another process has this peer's key, says " + link.name +
-                                   ": one of the two is a copy, and they cut each other off");
+      note(Severity::kWarning, "another process has this peer's key, according to " + link.name +
+                                   "; the two disconnect each other, so stop the copy");
     }
     doubled_at_ = now;
   }
@@ -245,17 +245,17 @@ Peer::Verdict Peer::judge_horizon(const std::string& key,
     return crdt::is_beyond(leaf, horizon_limit_);
   });
   if (!beyond) return std::nullopt;
-  return "it wants records to be forgotten that are too young for it, by this machine's clock";
+  return "its retention cutoff would purge records that are too recent; check the clocks";
 }
 
 Peer::Verdict Peer::on(Instant now, Link& link, const Push& push) {
   if (holds_forged(link, push.change)) {
     return on(now, link, Push{push.seq, push.firsthand, without_forged(push.change)});
   }
-  if (!fits_offer(push.change)) return "it pushed a change that names more than an offer can";
+  if (!fits_offer(push.change)) return "it pushed a change with too many items";
   link.their_head = std::max(link.their_head, push.seq);
   if (push.firsthand && !minted_by(push.change, link.hello->run)) {
-    return "it sent a first-hand change under a replica id that it did not announce";
+    return "it sent its own change under a replica id that it did not announce";
   }
   for (const crdt::DocumentDelta& part : push.change.deltas) {
     if (auto lie = judge_horizon(part.key, part.delta.written)) return lie;
@@ -377,7 +377,7 @@ Peer::Verdict Peer::on(Instant, Link& link, const Expand& expand) {
   const crdt::Result<std::optional<Offer>> spelt =
       link.sender.expand(repository_, link.hello->run, expand);
   if (!spelt) {
-    return without_blame(link, "cannot read the rows it asks for: " + spelt.error().message);
+    return without_blame(link, "cannot read the requested log rows: " + spelt.error().message);
   }
   if (*spelt) send(link, **spelt);
   return std::nullopt;
@@ -397,14 +397,13 @@ void Peer::offer(Instant now, Link& link) {
       link.sender.next_offer(repository_, link.hello->run,
                              sparse_ ? LogSender::Naming::kUnheard : LogSender::Naming::kBySource);
   for (const crdt::Error& error : link.sender.take_damaged()) {
-    note(Severity::kWarning, "cannot pass on to " + link.name + ": " + error.message);
+    note(Severity::kWarning, "cannot replicate to " + link.name + ": " + error.message);
   }
   link.unreadable = !next;
   link.unpushed = false;
   if (next) return send(link, *next);
   link.offer_at = now + kOfferAgainAfter;
-  note(Severity::kWarning,
-       "cannot pass on to " + link.name + " what is stored here: " + next.error().message);
+  note(Severity::kWarning, "cannot replicate to " + link.name + ": " + next.error().message);
 }
 
 std::chrono::milliseconds Peer::drawn_delay() {
@@ -448,7 +447,7 @@ Peer::Verdict Peer::on(Instant now, Link& link, const Want& want) {
   const bool invented = std::ranges::any_of(want.documents, [](const DocumentContext& document) {
     return document.context.entries().size() > kEntriesMax;
   });
-  if (invented) return "it names more writers of a document than one can have";
+  if (invented) return "it sent a version vector with too many entries";
   Want sure = want;
   std::erase_if(sure.documents, [&](const DocumentContext& document) {
     if (!knows_unshared(document)) return false;
@@ -456,7 +455,7 @@ Peer::Verdict Peer::on(Instant now, Link& link, const Want& want) {
     if (wants.size() < kDoubtedWantsMax) wants.push_back(document);
     return true;
   });
-  if (!link.answers.add(sure)) return "it asks for more than an offer can name";
+  if (!link.answers.add(sure)) return "it requested too many items";
   return std::nullopt;
 }
 

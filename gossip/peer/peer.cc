@@ -38,7 +38,8 @@ Peer::Peer(Config config, std::string name, const crdt::Rng::Seed& seed, crdt::R
       membership_(member_of(public_key_), config_.starts * Membership::kStartStep, draw_seed(rng_),
                   config_.probe_every),
       names_(config_.name_slots),
-      comparer_(repository) {
+      comparer_(repository),
+      address_book_({public_key_, config_.address.empty() ? config_.listen : config_.address}) {
   CHECK(config_.peers.size() <= Config::kPeersMax);
   for (const PeerConfig& peer : config_.peers) {
     CHECK(peer.public_key != public_key_);
@@ -148,6 +149,7 @@ void Peer::batch_end(Instant now) {
   now_ = now;
   tend_members(now);
   tend_tree(now);
+  tend_seeds(now);
   tend_questions(now);
   tend_surveys(now);
   gives_way_ = std::exchange(wrote_, false) && !gives_way_;  // Never twice in a row.
@@ -224,6 +226,7 @@ std::optional<Instant> Peer::wake_at() const {
   std::optional<Instant> earliest = walk_at_;
   keep_earliest(earliest, store_cursors_at_);
   keep_earliest(earliest, seek_at_);
+  keep_earliest(earliest, seed_schedule_.wake_at());
   keep_earliest(earliest, readiness_.wake_at());
   keep_earliest(earliest, compare_at_);
   keep_earliest(earliest, comparer_.wake_at());

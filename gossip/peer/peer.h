@@ -28,8 +28,10 @@
 #include "crdt/codec/codec.h"
 #include "crdt/codec/compact_names.h"
 #include "crdt/repository/repository.h"
+#include "gossip/peer/address_book.h"
 #include "gossip/peer/link.h"
 #include "gossip/peer/repeats.h"
+#include "gossip/peer/seed_schedule.h"
 #include "gossip/peer/status.h"
 #include "gossip/protocol/config.h"
 #include "gossip/protocol/output.h"
@@ -239,24 +241,6 @@ class Peer {
   void ask_for(Link& link, Want all);
   [[nodiscard]] static bool asked_aside(const Link& link, const std::string& key);
 
-  // A joiner's connection, until it is answered.
-  struct JoinLink {
-    crdt::Instant opened;
-    crdt::Bytes hail;  // So far.
-    TokenId token{};
-    std::optional<SecureChannel> channel;
-  };
-
-  // "Who holds all that the asker's log held at `seq`?"
-  struct Question {
-    std::optional<LinkId> asker;  // None: this peer.
-    std::uint64_t seq = 0;
-    bool passed_on = false;  // This peer does.
-    crdt::Instant until;
-    std::size_t named = 0;                            // Peers, in all answers: each answers once.
-    std::vector<std::pair<LinkId, Holding>> answers;  // While not all is here that those hold.
-  };
-
   // Each returns a sentence when the peer broke a rule.
   using Verdict = std::optional<std::string>;
 
@@ -286,7 +270,8 @@ class Peer {
   Target* target_of(const PublicKey& key);
   Target* target_of(const Link& link);
   Target* target_of(MemberId id);
-  std::unique_ptr<Link> make_link(crdt::Instant now, LinkId id, const Target* dialled);
+  std::unique_ptr<Link> make_link(crdt::Instant now, LinkId id, const std::string& address,
+                                  const Target* dialled);
   void drop(crdt::Instant now, LinkId link, const std::string& reason);
   void caught_lying(crdt::Instant now, Link& link, const std::string& what);
   void forget(crdt::Instant now, Link& link);
@@ -326,6 +311,12 @@ class Peer {
   void tend_link(crdt::Instant now, Link& link);
   [[nodiscard]] bool mute(const Link& link) const;
 
+  // --- members whose addresses changed (gossip/peer/seeds.cc) ---
+  void tend_seeds(crdt::Instant now);
+  [[nodiscard]] bool wanted_at_seed(const std::string& dial, const PublicKey& key);
+  void note_seed(const std::string& dial, const std::string& problem);
+  void record_link(const Link& link, const Target& target);
+
   // --- who is alive ---
   void tend_members(crdt::Instant now);
   void follow(crdt::Instant now, MemberId id);
@@ -361,6 +352,7 @@ class Peer {
   Verdict on(crdt::Instant now, Link& link, const Compare& compare);
   Verdict on(crdt::Instant now, Link& link, const Inquiry& inquiry);
   Verdict on(crdt::Instant now, Link& link, const Holding& holding);
+  Verdict on(crdt::Instant now, Link& link, const Addresses& addresses);
 
   crdt::Applied apply(Link& link, const Push& push);
   void retry_parked(crdt::Instant now);
@@ -494,6 +486,9 @@ class Peer {
   bool changed_ = false;     // Something was applied in this batch: parked pushes may follow.
   bool wrote_ = false;       // Something was changed here in this batch, and people wait for it:
   bool gives_way_ = false;   // answers to peers come with the next one.
+  AddressBook address_book_;
+  SeedSchedule seed_schedule_;
+  Repeats seed_problems_;
   Output output_;
 };
 

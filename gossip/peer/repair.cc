@@ -61,7 +61,7 @@ void Peer::heal(Link& link, const std::string& key, const crdt::Fragment* fragme
   link.repaired_documents.erase(key);
   const auto healed = repository_.heal(key, key_of(link), peer_keys(), fragment);
   if (!healed)
-    note(Severity::kWarning, "cannot heal document " + key + ": " + healed.error().message);
+    note(Severity::kWarning, "cannot repair document " + key + ": " + healed.error().message);
   changed_ = true;
 }
 
@@ -83,8 +83,8 @@ Peer::Verdict Peer::merge(Link& link, const std::string& key, const crdt::Fragme
     return std::nullopt;
   }
   if (merged->too_large) {
-    refuse(link.name + " holds more of document " + key +
-           " than one may hold: what is new in it stays unknown here");
+    refuse(link.name + " has a version of document " + key +
+           " that exceeds the size limit; its changes are not applied here");
   } else {
     unite(link, key, fragment);
   }

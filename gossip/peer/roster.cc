@@ -40,9 +40,7 @@ void Peer::load_roster() {
   // What was refused under other operators' keys is offered again.
   const OperatorsHash hash = hash_of(config_.operators);
   if (!config_.operators.empty() && repository_.judged_by(view_of(hash))) {
-    note(Severity::kInfo,
-         "the operators' keys are others than at the last start: every peer is "
-         "asked again for what it holds");
+    note(Severity::kInfo, "the operator keys changed since the last start; rescanning all peers");
   }
   for (const char kind : {kRosterKind, kInvitationKind}) {
     if (kind == kInvitationKind && crdt::planted(crdt::Bug::kInvitationsForgotten)) continue;
@@ -52,7 +50,7 @@ void Peer::load_roster() {
           return true;
         });
     if (!scanned) {
-      note(Severity::kWarning, "cannot read all of the roster: " + scanned.error().message);
+      note(Severity::kWarning, "cannot read the whole roster: " + scanned.error().message);
     }
   }
   for (const crdt::Record& entry : config_.roster) {
@@ -60,13 +58,13 @@ void Peer::load_roster() {
     if (held && *held) continue;
     if (const auto taken = publish(entry); !taken) {
       note(Severity::kWarning,
-           "cannot use what this node was set up with: " + taken.error().message);
+           "cannot use a roster entry from the membership file: " + taken.error().message);
     }
   }
   if (self() != nullptr && config_.letter != 0 && self()->member.letter != config_.letter) {
     note(Severity::kInfo,
-         "this peer's letter is " + std::string(1, self()->member.letter) +
-             ", as the roster says, not that of its configuration; muster peers letter changes it");
+         "using the roster's task-number suffix " + std::string(1, self()->member.letter) +
+             " instead of the configured one; to change it, run `muster peers letter`");
   }
   follow_roster(Instant{});
   leave_removed(Instant{});
@@ -105,18 +103,17 @@ void Peer::leave_removed(Instant now) {
   // Nobody takes its links any more, so it dials nobody.
   const bool left = roster_.removed(public_key_);
   if (left && !targets_.empty()) {
-    note(Severity::kWarning,
-         "an operator removed this node from the cluster: it links with nobody "
-         "any more");
+    note(Severity::kWarning, "an operator removed this peer from the cluster; closing all links");
     for (const auto& [id, link] : links_) ended.push_back(id);
   }
   for (const LinkId id : ended) {
     if (!links_.contains(id)) continue;
-    drop(now, id, left ? "this node was removed" : "an operator removed it from the cluster");
+    drop(now, id, left ? "this peer was removed" : "an operator removed it from the cluster");
   }
   const std::size_t gone = std::erase_if(targets_, [&](const auto& entry) {
     const bool removed = left || roster_.removed(entry.first);
     if (removed) membership_.remove(member_of(entry.first));
+    if (removed) address_book_.remove(entry.first);
     if (removed) chosen_ = false;
     return removed;
   });
@@ -136,7 +133,7 @@ void Peer::tell_removed(Instant now, Link& link) {
   flush(now, link);
   const std::string told =
       "told " + roster_.find(key)->member.name + " that an operator removed it";
-  if (strangers_.due(now, told) > 0) note(Severity::kInfo, told + ": it was away then");
+  if (strangers_.due(now, told) > 0) note(Severity::kInfo, told + " while it was unreachable");
 }
 
 bool Peer::is_told(const Link& link) const {
@@ -165,16 +162,16 @@ void Peer::tend_self() {
   if (moved) {
     next.address = config_.address;
     if (address_pause_ > kAddressPauseMin) {
-      note(Severity::kWarning, "said again that this peer is at " + config_.address +
-                                   " and not at " + member.address +
-                                   ": does a copy of its folder run there?");
+      note(Severity::kWarning, "reset this peer's address in the roster to " + config_.address +
+                                   " from " + member.address +
+                                   "; check whether a copy of this peer is running there");
     }
     address_at_ = now_ + address_pause_;
     address_pause_ = std::min(2 * address_pause_, kAddressPauseMax);
   }
   const RosterEntry entry = sign_as_self(config_.cluster, next, config_.identity);
   if (const auto told = publish(to_record(config_.cluster, entry)); !told) {
-    note(Severity::kWarning, "cannot say how this node stands: " + told.error().message);
+    note(Severity::kWarning, "cannot update this peer's roster entry: " + told.error().message);
   }
 }
 
@@ -203,7 +200,7 @@ bool Peer::holds_forged(const Link& link, const crdt::Change& change) {
   bool forged = false;
   for (const crdt::Record& record : change.records) {
     if (const auto fault = roster_.judge(record)) {
-      refuse(*fault + "; " + link.name + " passed it on");
+      refuse(*fault + "; " + link.name + " forwarded it");
       forged = true;
     }
   }
@@ -218,7 +215,7 @@ crdt::Change Peer::without_forged(const crdt::Change& change) const {
 }
 
 Result<void> Peer::submit(const crdt::Record& entry) {
-  if (!Roster::concerns(entry)) return Error("this is no roster entry");
+  if (!Roster::concerns(entry)) return Error("the record is not a roster entry");
   if (auto fault = roster_.judge(entry)) {
     refuse(*fault);
     return Error(*fault);
@@ -249,7 +246,8 @@ void Peer::meet(const PublicKey& key, const std::vector<crdt::Record>& lineage) 
     if (const auto told = publish(record); !told) return refuse(told.error().message);
   }
   note(Severity::kInfo,
-       "heard of " + standing->member.name + " from itself: it joined where this peer had no link");
+       "added " + standing->member.name +
+           " to the roster: it joined through a peer that was unreachable from here");
   follow_roster(now_);
 }
 
@@ -258,10 +256,10 @@ void Peer::note_stranger(Instant now, const Link& link, const std::string& reaso
   const std::string host = link.from.substr(0, link.from.rfind(':'));
   const std::uint64_t times = strangers_.due(now, host + " " + reason);
   if (times == 0) return;
-  std::string text = "dropped the link with a peer that is not known yet";
-  if (!link.from.empty()) text += ", from " + link.from;
+  std::string text = "dropped a connection with an unknown peer";
+  if (!link.from.empty()) text += " from " + link.from;
   text += ": " + reason;
-  if (times > 1) text += " (" + std::to_string(times) + " times since this was last said)";
+  if (times > 1) text += " (" + std::to_string(times) + " times since the last report)";
   note(Severity::kWarning, std::move(text));
 }
 
@@ -293,7 +291,7 @@ bool Peer::greet(Link& link, BytesView& bytes) {
 }
 
 void Peer::end_join(LinkId id, const std::string& refusal) {
-  refuse("let nobody in on a joining link: " + refusal);
+  refuse("rejected a join request: " + refusal);
   output_.closes.push_back(id);
   joins_.erase(id);
 }
@@ -307,7 +305,7 @@ Result<void> Peer::hail(JoinLink& join, BytesView& bytes) {
   const auto id = read_hail(join.hail);
   if (!id) return id.error();
   if (!config_.cluster_secret || config_.operators.empty()) {
-    return Error("this cluster has no operator: its configurations list who belongs to it");
+    return Error("this cluster has no operator key; its members are listed in peers.list");
   }
   join.token = *id;
   join.channel.emplace(joining_channel(Role::kResponder, config_.cluster, *id, config_.identity,
@@ -348,7 +346,7 @@ JoinAnswer Peer::answer_join(const Bytes& bytes, const PublicKey& node) {
   const Standing* sponsor = self();
   if (sponsor == nullptr || (sponsor->member.state != RosterState::kActive &&
                              sponsor->member.state != RosterState::kDraining)) {
-    return elsewhere("this peer is no active member itself");
+    return elsewhere("this peer is not an active member");
   }
   // It may not know that the token was used, or who was removed.
   if (!repository_.catching_up().empty()) {
@@ -360,7 +358,8 @@ JoinAnswer Peer::answer_join(const Bytes& bytes, const PublicKey& node) {
   if (!entry) return refusal(entry.error().message);
   const crdt::Record record = to_record(config_.cluster, *entry);
   if (const auto stored = publish(record); !stored) return refusal(stored.error().message);
-  note(Severity::kInfo, "let " + entry->member.name + " at " + entry->member.address + " in");
+  note(Severity::kInfo,
+       "admitted " + entry->member.name + " at " + entry->member.address + " to the cluster");
   JoinAnswer answer;
   std::size_t size = 0;
   for (crdt::Record& known : roster_.records(node)) {

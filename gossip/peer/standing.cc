@@ -7,14 +7,14 @@ namespace gossip {
 // a start. Later, when all that a sound peer holds is here, it is worth a line of the log and no
 // more: a liar cannot silence this peer for longer than one session.
 void Peer::fell_behind(const Link& link, const crdt::Cursor& cursor) {
-  const std::string found = link.name + " covers row " + std::to_string(cursor.seq) +
-                            " of a former run of this store, which holds " +
-                            std::to_string(repository_.usable(cursor)) + " of them";
-  if (set_back_) return note(Severity::kInfo, found + ", as of any that was restored or copied");
+  const std::string found =
+      link.name + " has replicated this peer's log up to row " + std::to_string(cursor.seq) +
+      ", but this store has that log only up to row " + std::to_string(repository_.usable(cursor));
+  if (set_back_) return note(Severity::kInfo, found + "; this is expected after a restore or copy");
   ++rollbacks_found_;
-  note(Severity::kWarning,
-       "this store went back in time, or its disk is new: " + found +
-           (had_session_ ? "; what sound peers hold is here already" : "; it is catching up"));
+  note(Severity::kWarning, "this store was rolled back or replaced: " + found +
+                               (had_session_ ? "; it already has the other peers' data"
+                                             : "; catching up from the other peers"));
   if (had_session_ || !repository_.catching_up().empty()) return;
   repository_.set_catching_up(found);
   announce_standing();
@@ -46,7 +46,7 @@ void Peer::judge_standing() {
   had_session_ = true;
   if (repository_.catching_up().empty()) return;
   repository_.set_catching_up("");
-  note(Severity::kInfo, "caught up: this peer serves again");
+  note(Severity::kInfo, "caught up: this peer is serving requests again");
   announce_standing();
 }
 

@@ -7,6 +7,7 @@
 #include "crdt/base/planted.h"
 #include "gossip/crypto/secret_mark.h"
 #include "gossip/peer/peer.h"
+#include "gossip/protocol/seed_dial.h"
 #include "gossip/roster/introduction.h"
 
 namespace gossip {
@@ -166,6 +167,7 @@ std::vector<PeerStatus> Peer::status() const {
     if (target.link) {
       const Link& link = *links_.at(*target.link);
       status.state = "linked";
+      if (seed_of_dial(link.address)) status.address = dialed_address(link);
       status.their_head = link.their_head;
       if (link.sender.resumed()) status.their_cursor = link.sender.told();
       status.catching_up = link.catching_up;

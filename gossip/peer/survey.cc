@@ -106,7 +106,7 @@ Peer::Verdict Peer::hear_survey(Instant now, Link& link, const Compare& compare)
     // The peer takes it for ended, and awaits what will not come.
     const bool ended = compare.step == Step::kPartNames && link.heard;
     if (!ended || compare.round != round_of(link)) return std::nullopt;
-    return without_blame(link, "it ended a survey that was given up here");
+    return without_blame(link, "it finished a set reconciliation that this peer had abandoned");
   }
   if (Verdict broken = link.survey->take(now, repository_, compare)) return broken;
   return say_surveyed(now, link);

@@ -146,7 +146,7 @@ void Peer::seek(Instant now) {
 }
 
 void Peer::close_spare(Instant now, Link& link) {
-  note(Severity::kInfo, "closed the link with " + link.name + ": others bring its changes");
+  note(Severity::kInfo, "closed the link with " + link.name + ": other peers relay its changes");
   output_.closes.push_back(link.id);
   forget(now, link);
 }

@@ -43,18 +43,18 @@ Result<Push> decode_push(BytesView body, const crdt::HeardNames& names) {
   push.seq = in.varint();
   const std::uint64_t head = in.varint();
   push.firsthand = head % 2 == 1;
-  if (push.seq == 0 || head / 2 > kListMax) return Error("a push of a peer breaks a limit");
+  if (push.seq == 0 || head / 2 > kListMax) return Error("a push exceeds a limit");
   std::set<std::string> keys;
   std::size_t dots = 0;
   for (std::uint64_t left = head / 2; left > 0; --left) {
     std::string key(names.name(in));
     if (in.bad() || !crdt::keyspace::valid_document_key(key) || !keys.insert(key).second) {
-      return Error("a push of a peer names a document wrongly, or twice");
+      return Error("a push has an invalid or duplicate document key");
     }
     Result<crdt::Delta> delta = crdt::read_compact(in, names);
     if (!delta) return delta.error();
     dots += dots_in(*delta);
-    if (dots > kPushDotsMax) return Error("a push of a peer writes too many leaves");
+    if (dots > kPushDotsMax) return Error("a push writes too many leaves");
     push.change.deltas.push_back({std::move(key), std::move(*delta)});
   }
   while (!in.at_end()) {
@@ -62,7 +62,7 @@ Result<Push> decode_push(BytesView body, const crdt::HeardNames& names) {
     const BytesView value = in.octets(in.varint());
     if (in.bad() || !record_fits(key.size(), value.size()) ||
         push.change.records.size() == kListMax) {
-      return Error("a push of a peer holds a record that breaks a limit");
+      return Error("a push has a record that exceeds a limit");
     }
     push.change.records.push_back({Bytes(key), Bytes(value)});
   }
@@ -86,7 +86,7 @@ Result<Pushed> decode_pushed(BytesView body) {
   while (!in.at_end()) {
     seq += crdt::unzigzag(in.varint());
     if (in.bad() || pushed.seqs.size() == kListMax) {
-      return Error("an acknowledgement of a peer breaks a limit");
+      return Error("an acknowledgement exceeds a limit");
     }
     pushed.seqs.push_back(seq);
   }

@@ -68,7 +68,7 @@ crdt::Result<std::optional<Compare>> decode_compare(BytesView body) {
   });
   read_list(in, Compare::kNamesMax, [&] { read_document(in, compare); });
   read_list(in, Compare::kNamesMax, [&] { read_record(in, compare); });
-  if (!in.at_end()) return crdt::Error("what a peer compares makes no sense");
+  if (!in.at_end()) return crdt::Error("malformed anti-entropy message");
   return std::optional<Compare>(std::move(compare));
 }
 

@@ -35,6 +35,9 @@ struct Config {
   // them, and is authenticated by its key as usual.
   std::vector<std::string> seeds;
 
+  // Where this peer listens. Announced to peers that use seeds if `address` is empty.
+  std::string listen;
+
   // Who may let nodes in and remove them while the cluster runs (gossip/roster/roster.h). None: the
   // peers above are all there are.
   std::set<VerifyKey> operators;

@@ -249,6 +249,21 @@ struct Holding {
   bool operator==(const Holding&) const = default;
 };
 
+struct MemberAddress {
+  PublicKey key;
+  std::string address;  // "host:port". The sender's own entry may have a wildcard host.
+
+  bool operator==(const MemberAddress&) const = default;
+};
+
+// Where the sender and the members that it is linked with accept connections. Sent only in clusters
+// that use seeds (gossip/peer/address_book.h).
+struct Addresses {
+  std::vector<MemberAddress> entries;
+
+  bool operator==(const Addresses&) const = default;
+};
+
 struct Ping {
   bool operator==(const Ping&) const = default;
 };
@@ -259,6 +274,6 @@ struct Pong {
 
 using Message =
     std::variant<Hello, Resume, Linked, Push, Pushed, Offer, Expand, Resolved, Want, FragmentPart,
-                 Records, Ping, Pong, Lacking, Swim, Compare, Inquiry, Holding>;
+                 Records, Ping, Pong, Lacking, Swim, Compare, Inquiry, Holding, Addresses>;
 
 }  // namespace gossip

@@ -24,7 +24,7 @@ struct Notice {
 struct Output {
   std::vector<Send> sends;
   std::vector<LinkId> closes;
-  std::vector<std::string> dials;  // Addresses.
+  std::vector<std::string> dials;  // Addresses; see also gossip/protocol/seed_dial.h.
   std::vector<Notice> notices;
 };
 

@@ -433,12 +433,12 @@ capnp::ReaderOptions limits(std::size_t bytes) {
 Decoded message_of(capnp::MessageReader& reader) {
   bool known = false;
   std::optional<Message> message = read(reader.getRoot<wire::Message>(), known);
-  if (!message && known) return Error("a message of a peer breaks a limit");
+  if (!message && known) return Error("a message exceeds a limit");
   return message;
 }
 
 Decoded decode_unpacked(BytesView body) {
-  if (body.size() % sizeof(capnp::word) != 0) return Error("a message of a peer is cut off");
+  if (body.size() % sizeof(capnp::word) != 0) return Error("a message is truncated");
   const std::vector<capnp::word> words = words_of(body);
   capnp::FlatArrayMessageReader reader(kj::arrayPtr(words.data(), words.size()),
                                        limits(body.size()));
@@ -457,7 +457,7 @@ Decoded decode_packed(BytesView body) {
     message = message_of(reader);
     rest = in.tryGetReadBuffer().size() > 0;
   }
-  if (rest) return Error("a message of a peer goes on past its end");
+  if (rest) return Error("a message has trailing bytes");
   return message;
 }
 
@@ -467,8 +467,7 @@ Decoded decode_plain(BytesView body, bool packed) {
   try {
     return packed ? decode_packed(body) : decode_unpacked(body);
   } catch (const kj::Exception& exception) {
-    return Error(std::string("a message of a peer is malformed: ") +
-                 exception.getDescription().cStr());
+    return Error(std::string("a message is malformed: ") + exception.getDescription().cStr());
   }
 }
 

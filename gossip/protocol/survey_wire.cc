@@ -171,7 +171,7 @@ crdt::Result<Named> decode_named(BytesView bytes, const Named& heard) {
     last = read_key(in, last, crdt::kRecordKeyBytesMax);
     named.records.push_back(last);
   }
-  if (!in.at_end()) return crdt::Error("what a peer names makes no sense");
+  if (!in.at_end()) return crdt::Error("malformed set reconciliation message");
   return named;
 }
 

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "crdt/base/byte_io.h"
+#include "gossip/protocol/addresses_wire.h"
 #include "gossip/protocol/change_wire.h"
 #include "gossip/protocol/compare_wire.h"
 #include "gossip/protocol/plain_wire.h"
@@ -16,7 +17,7 @@ using crdt::Error;
 using crdt::Result;
 
 // The first octet of a message.
-enum Kind : std::uint8_t { kPlain, kPacked, kNames, kPush, kPushed, kCompare };
+enum Kind : std::uint8_t { kPlain, kPacked, kNames, kPush, kPushed, kCompare, kAddresses };
 
 // Nothing for a message that is to be skipped.
 using Decoded = Result<std::optional<Message>>;
@@ -27,7 +28,7 @@ Decoded decode(std::uint8_t kind, BytesView body, crdt::HeardNames& names) {
     case kPacked:
       return decode_plain(body, kind == kPacked);
     case kNames:
-      if (!names.define(body)) return Error("names of a peer break a limit");
+      if (!names.define(body)) return Error("name definitions exceed a limit");
       return std::optional<Message>();
     case kPush: {
       Result<Push> push = decode_push(body, names);
@@ -43,6 +44,11 @@ Decoded decode(std::uint8_t kind, BytesView body, crdt::HeardNames& names) {
       auto compare = decode_compare(body);
       if (!compare) return compare.error();
       return *compare ? std::optional<Message>(std::move(**compare)) : std::nullopt;
+    }
+    case kAddresses: {
+      Result<Addresses> addresses = decode_addresses(body);
+      if (!addresses) return addresses.error();
+      return std::optional<Message>(std::move(*addresses));
     }
     default:
       return std::optional<Message>();
@@ -77,6 +83,9 @@ Bytes encode(const Message& message) {
   if (const auto* compare = std::get_if<Compare>(&message)) {
     return framed(kCompare, compare_body(*compare));
   }
+  if (const auto* addresses = std::get_if<Addresses>(&message)) {
+    return framed(kAddresses, addresses_body(*addresses));
+  }
   const Plain plain = plain_body(message);
   return framed(plain.packed ? kPacked : kPlain, plain.body);
 }
@@ -85,10 +94,10 @@ Result<Frame> read_frame(BytesView frame, crdt::HeardNames& names) {
   Frame read;
   crdt::ByteReader in(frame);
   for (std::size_t count = 0; !in.at_end(); ++count) {
-    if (count == kMessagesMax) return Error("a frame of a peer holds too many messages");
+    if (count == kMessagesMax) return Error("a frame has too many messages");
     const std::uint8_t kind = in.octet();
     const BytesView body = in.octets(in.varint());
-    if (in.bad()) return Error("a frame of a peer is cut off");
+    if (in.bad()) return Error("a frame is truncated");
     Decoded message = decode(kind, body, names);
     if (!message) return message.error();
     if (*message) {

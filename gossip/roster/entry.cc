@@ -137,7 +137,7 @@ void read_proof(ByteReader& in, RosterEntry& entry) {
 std::optional<std::string> fault(const std::string& cluster, const Member& member,
                                  const OperatorProof& proof) {
   if (!are_of_one_node(member.signing_key, member.node_key)) {
-    return "its signing key is not its node's";
+    return "its signing key does not belong to the peer";
   }
   const bool holds =
       verifies(proof.key, kEntryPurpose, member_body(cluster, member), proof.signature);
@@ -148,7 +148,7 @@ std::optional<std::string> fault(const std::string& cluster, const Member& membe
                                  const TokenProof& proof) {
   if (!permit_verifies(cluster, proof.permit)) return "its token's signature is wrong";
   if (!joiner_verifies(cluster, member, proof.permit, proof.joiner)) {
-    return "it was not signed with its token and its node's key";
+    return "it was not signed with its token and the peer's key";
   }
   const Bytes body = sponsor_body(cluster, member, proof.permit, proof.joiner);
   if (!verifies(proof.sponsor, kSponsorPurpose, body, proof.countersignature)) {
@@ -157,15 +157,15 @@ std::optional<std::string> fault(const std::string& cluster, const Member& membe
   // Everything beyond joining once is for operators and the node itself to say.
   if (member.state != RosterState::kJoining || member.version != 1 ||
       member.letter != proof.permit.letter) {
-    return "it says more than its token allows";
+    return "it claims more than its token allows";
   }
   return std::nullopt;
 }
 
 std::optional<std::string> fault(const std::string& cluster, const Member& member,
                                  const SelfProof& proof) {
-  if (member.state == RosterState::kRemoved) return "only an operator removes a node";
-  if (member.version > kSelfVersionMax) return "a node gives itself no version so high";
+  if (member.state == RosterState::kRemoved) return "only an operator can remove a peer";
+  if (member.version > kSelfVersionMax) return "its version is too high for a self-signed entry";
   const bool holds =
       verifies(member.signing_key, kEntryPurpose, member_body(cluster, member), proof.signature);
   return holds ? std::nullopt : std::optional<std::string>("its own signature is wrong");
@@ -258,14 +258,14 @@ Bytes encode(const JoinerProof& joiner) {
 Result<Member> decode_member(BytesView bytes) {
   ByteReader in(bytes);
   Member member = read_member(in);
-  if (!in.at_end()) return Error("a roster member breaks a limit or is cut off");
+  if (!in.at_end()) return Error("a roster member is truncated or exceeds a limit");
   return member;
 }
 
 Result<Permit> decode_permit(BytesView bytes) {
   ByteReader in(bytes);
   const Permit permit = read_permit(in);
-  if (!in.at_end() || encode(permit) != bytes) return Error("a permit is cut off");
+  if (!in.at_end() || encode(permit) != bytes) return Error("a permit is truncated");
   return permit;
 }
 
@@ -283,7 +283,7 @@ Result<crdt::Record> to_record(BytesView value) {
   ByteReader in(value);
   static_cast<void>(read_text(in, kClusterNameBytesMax));
   const Member member = read_member(in);
-  if (in.bad() || value.size() > kEntryBytesMax) return Error("this is no roster entry");
+  if (in.bad() || value.size() > kEntryBytesMax) return Error("the record is not a roster entry");
   return crdt::Record{key_of(member, value), Bytes(value)};
 }
 
@@ -294,10 +294,10 @@ Result<RosterEntry> read_entry(const std::string& cluster, const crdt::Record& r
   RosterEntry entry;
   entry.member = read_member(in);
   read_proof(in, entry);
-  if (!in.at_end()) return Error("it breaks a limit or is cut off");
-  if (of != cluster) return Error("it is of another cluster, " + of);
+  if (!in.at_end()) return Error("it is truncated or exceeds a limit");
+  if (of != cluster) return Error("it belongs to another cluster, " + of);
   // One entry has one encoding and one key, or its copies would differ between stores.
-  if (to_record(cluster, entry) != record) return Error("it is not encoded as entries are");
+  if (to_record(cluster, entry) != record) return Error("its encoding is not canonical");
   const auto wrong = std::visit(
       [&](const auto& proof) { return fault(cluster, entry.member, proof); }, entry.proof);
   if (wrong) return Error(*wrong);

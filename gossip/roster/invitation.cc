@@ -52,7 +52,7 @@ struct Read {
 };
 
 Result<Read> read_value(BytesView value) {
-  const Error malformed("this is no invitation");
+  const Error malformed("the record is not an invitation");
   ByteReader in(value);
   const char mark = static_cast<char>(in.octet());
   Read read{std::string(in.short_run(kClusterNameBytesMax)), {}};
@@ -96,9 +96,9 @@ Result<crdt::Record> invitation_record(BytesView value) {
 Result<Invitation> read_invitation(const std::string& cluster, const crdt::Record& record) {
   auto read = read_value(record.value);
   if (!read) return read.error();
-  if (read->cluster != cluster) return Error("it is of another cluster, " + read->cluster);
+  if (read->cluster != cluster) return Error("it belongs to another cluster, " + read->cluster);
   if (to_record(cluster, read->invitation) != record) {
-    return Error("it is not encoded as invitations are");
+    return Error("its encoding is not canonical");
   }
   const auto* permit = std::get_if<Permit>(&read->invitation);
   const bool holds = permit != nullptr

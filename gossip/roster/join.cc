@@ -38,28 +38,28 @@ std::optional<Error> conflict(const Roster& roster, const Member& member) {
     if (standing.member.state == RosterState::kRemoved) {
       if (same) {
         return Error(
-            "this node's key was removed from the cluster for ever; a removed machine "
-            "returns with a new key: join from an empty folder, with a new token");
+            "this peer's key was permanently removed from the cluster; join from an empty "
+            "directory with a new token");
       }
       continue;
     }
     ++count;
-    if (same) return Error("this node is a member already, as " + standing.member.name);
+    if (same) return Error("this peer is already a member, as " + standing.member.name);
     if (standing.member.name == member.name) {
-      return Error("a member is called " + member.name + " already; choose another --name");
+      return Error("a member named " + member.name + " already exists; choose another --name");
     }
     if (standing.member.address == member.address) {
-      return Error(standing.member.name + " is reached at " + member.address +
-                   " already; say with --address where this node is");
+      return Error(standing.member.name + " already has the address " + member.address +
+                   "; set this peer's address with --address");
     }
   }
   if (count > Config::kPeersMax) {
-    return Error("the cluster has " + std::to_string(count) + " members, and no room for more");
+    return Error("the cluster has " + std::to_string(count) + " members, which is the limit");
   }
   // Two that make tasks under one letter give them one label.
   if (const auto owner = member_with(roster, member.letter)) {
-    return Error(*owner + " has the letter " + member.letter +
-                 " in task numbers already, which this token promises, too; ask for a new token");
+    return Error(*owner + " already has the task-number suffix " + member.letter +
+                 ", which this token also reserves; ask for a new token");
   }
   return std::nullopt;
 }
@@ -76,7 +76,7 @@ bool begins_hail(BytesView first_two) { return first_two == BytesView(join_hail(
 Result<TokenId> read_hail(BytesView hail) {
   CHECK(hail.size() == kJoinHailBytes);
   if (hail[2] != static_cast<char>(kHailVersion)) {
-    return Error("it wants to join in a way that this version does not know");
+    return Error("it uses a join protocol that this version does not support");
   }
   TokenId id;
   std::copy(hail.begin() + 3, hail.end(), id.begin());
@@ -155,7 +155,7 @@ Result<RosterEntry> judge_join(const Roster& roster, const JoinRequest& request,
       member.letter != permit.letter ||
       !joiner_verifies(roster.cluster(), member, permit, request.joiner)) {
     return Error(
-        "this request was not signed with its token and its node's key, or says more than the "
+        "this request was not signed with its token and the peer's key, or claims more than the "
         "token allows");
   }
   // In a split two keys may have joined with it: each is answered as it was, if it is a member.
@@ -166,8 +166,8 @@ Result<RosterEntry> judge_join(const Roster& roster, const JoinRequest& request,
   }
   for (const RosterEntry& used : joined) {
     if (used.member.node_key == node) continue;
-    return Error("this token was used already, by " + used.member.name + " (" +
-                 short_key(used.member.node_key) + "); every new node needs a token of its own");
+    return Error("this token was already used by " + used.member.name + " (" +
+                 short_key(used.member.node_key) + "); each new peer needs its own token");
   }
   if (roster.withdrawn(permit.id)) {
     return Error("this token was withdrawn by an operator; ask for a new one");
@@ -184,12 +184,12 @@ std::optional<Error> fault_of(const Token& token, const JoinAnswer& answer) {
   // Whose keys these are decides who belongs to the cluster: that is not the sponsor's to say.
   if (hash_of({answer.operators.begin(), answer.operators.end()}) != token.operators) {
     return Error(
-        "the peer that answered names other operators than this token does, so it is not to be "
-        "trusted; nothing was taken from it. Tell the operator who gave you the token");
+        "the responding peer has different operator keys than this token, so its response was "
+        "discarded; tell the operator who gave you the token");
   }
   for (const crdt::Record& entry : answer.entries) {
     const auto read = read_entry(token.cluster, entry);
-    if (!read) return Error("the sponsor's roster is wrong: " + read.error().message);
+    if (!read) return Error("the sponsor's roster is invalid: " + read.error().message);
   }
   return std::nullopt;
 }

@@ -58,8 +58,7 @@ std::optional<std::string> owner_of(const Roster& roster, char letter, crdt::Wal
   }
   for (const Permit& permit : roster.outstanding(now)) {
     taken.insert(permit.letter);
-    if (permit.letter == letter && !owner)
-      owner = "whoever joins with token " + short_id(permit.id);
+    if (permit.letter == letter && !owner) owner = "the holder of token " + short_id(permit.id);
   }
   return taken.size() < kLetters ? owner : std::nullopt;
 }

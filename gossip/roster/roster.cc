@@ -62,11 +62,11 @@ std::optional<std::string> Roster::judge(const RosterEntry& entry) const {
   const auto* by = std::get_if<OperatorProof>(&entry.proof);
   const auto* token = std::get_if<TokenProof>(&entry.proof);
   if (by != nullptr && !is_operator(by->key)) {
-    return about + "its signer " + short_key(by->key) + " is no operator here";
+    return about + "its signer " + short_key(by->key) + " is not an operator of this cluster";
   }
   if (token != nullptr && !is_operator(token->permit.operator_key)) {
     return about + "its token is signed by " + short_key(token->permit.operator_key) +
-           ", who is no operator here";
+           ", who is not an operator of this cluster";
   }
   return std::nullopt;
 }
@@ -76,7 +76,7 @@ std::optional<std::string> Roster::judge(const Invitation& invitation) const {
       [&](const auto& kind) -> std::optional<std::string> {
         if (is_operator(kind.operator_key)) return std::nullopt;
         return "an invitation was refused: its signer " + short_key(kind.operator_key) +
-               " is no operator here";
+               " is not an operator of this cluster";
       },
       invitation);
 }
@@ -214,12 +214,12 @@ void Roster::flag_shared() {
     }
   };
   if (crdt::planted(crdt::Bug::kSharedTokenUnflagged)) tokens.clear();
-  flag(tokens, "another key joined with the same token; remove the one that is not yours");
-  flag(names, "another node has the same name; name them by key");
-  flag(addresses, "another node has the same address: one of them is dialled in vain");
+  flag(tokens, "another key joined with the same token; remove the peer that you do not recognize");
+  flag(names, "another peer has the same name; refer to them by key");
+  flag(addresses, "another peer has the same address, so one of them is unreachable");
   flag(letters,
-       "another node has the same letter: task numbers made during a split may be equal; muster "
-       "peers letter gives one of them another");
+       "another peer has the same letter, so task numbers may collide during a network partition; "
+       "change one with `muster peers letter`");
 }
 
 Member Roster::successor(const PublicKey& key) const {

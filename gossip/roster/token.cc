@@ -64,7 +64,7 @@ Result<Token> read_token(BytesView body) {
     in.fill(sponsor.key.bytes);
     token.sponsors.push_back(std::move(sponsor));
   }
-  if (!permit || !in.at_end() || token.sponsors.empty()) return Error("this is no whole token");
+  if (!permit || !in.at_end() || token.sponsors.empty()) return Error("this token is incomplete");
   token.permit = *permit;
   return token;
 }
@@ -104,14 +104,14 @@ std::string exposed_text(const Token& token) {
 Result<Token> token_from_text(std::string_view text) {
   text = without_space(text);
   if (!text.starts_with(kPrefix)) {
-    return Error("this is no token: one begins with " + std::string(kPrefix));
+    return Error("this is not a join token; a token begins with " + std::string(kPrefix));
   }
-  if (text.size() > kTokenTextBytesMax) return Error("this token is too long to be one");
+  if (text.size() > kTokenTextBytesMax) return Error("this token is too long");
   const Bytes whole = from_base64(text.substr(kPrefix.size()));
   const BytesView body =
       BytesView(whole).substr(0, whole.size() - std::min(whole.size(), kChecksumBytes));
   if (body.empty() || crdt::big_endian(crdt::hash64(body)) != whole.substr(body.size())) {
-    return Error("this token is not whole: copy all of it, from muster-join-1. to its end");
+    return Error("this token is incomplete; copy all of it, from muster-join-1. to its end");
   }
   Result<Token> token = read_token(body);
   if (!token) return token.error();

@@ -209,7 +209,8 @@ std::uint64_t Comparer::mask_of(const Compare& sums) const {
 
 Comparer::Verdict Comparer::on_question(Instant now, LinkId link, const Compare& compare) {
   const bool sums = compare.step == Step::kSums;
-  if (compare.numbers.size() != (sums ? Repository::kParts : 1)) return "it compares other sums";
+  if (compare.numbers.size() != (sums ? Repository::kParts : 1))
+    return "it sent the wrong number of digests";
   if (!repository_.counted()) {
     answer(link, compare.round, Step::kBusy);
     return std::nullopt;
@@ -254,7 +255,8 @@ Comparer::Verdict Comparer::on_answer(Instant now, const Compare& compare) {
       run.try_at = now + kTryAfter;
       break;
     case Step::kMask:
-      if (compare.numbers.size() != 1 || compare.numbers.front() == 0) return "it compares nothing";
+      if (compare.numbers.size() != 1 || compare.numbers.front() == 0)
+        return "it sent an empty comparison mask";
       run.mask = compare.numbers.front();
       walk(now, Phase::kCollecting);
       break;
@@ -271,7 +273,8 @@ Comparer::Verdict Comparer::on_symbols(Instant now, const Compare& compare) {
   if (!symbols) return "it sent " + symbols.error().message;
   Run& run = *run_;
   const bool awaited = run.phase == Phase::kCollecting || run.decoder;
-  if (run.begins || !awaited || run.early.size() > kSymbolsMax) return "it sent symbols unasked";
+  if (run.begins || !awaited || run.early.size() > kSymbolsMax)
+    return "it sent unrequested sketch symbols";
   run.early.insert(run.early.end(), symbols->begin(), symbols->end());
   if (run.decoder) take_symbols(now);
   return std::nullopt;
@@ -287,13 +290,14 @@ Comparer::Verdict Comparer::take(Instant now, LinkId link, const Compare& compar
   Run& run = *run_;
   if (run.begins && run.phase == Phase::kAsking) return on_answer(now, compare);
   if (compare.step == Step::kSymbols) return on_symbols(now, compare);
-  if (compare.step == Step::kAll && !run.source) return "it gives up on a sketch that it never got";
+  if (compare.step == Step::kAll && !run.source)
+    return "it abandoned a sketch that it never received";
   if (compare.step == Step::kAll || compare.step == Step::kBusy) {
     if (compare.step == Step::kAll) rescans_.push_back(link);
     if (compare.step == Step::kAll) ++counts_.differed;
     end(now);
   } else if (run.phase == Phase::kTelling && compare.step == Step::kMore && run.source) {
-    if (run.source->made() > 2 * kSymbolsMax) return "it wants symbols without an end";
+    if (run.source->made() > 2 * kSymbolsMax) return "it requested too many sketch symbols";
     send_symbols();
   } else if (run.phase == Phase::kTelling && compare.step == Step::kNames) {
     run.heard += compare.documents.size() + compare.records.size();

@@ -178,7 +178,7 @@ Survey::Verdict Survey::hear_symbols(crdt::Repository& repository, BytesView enc
   if (!symbols) return "it sent " + symbols.error().message;
   const bool enough = decoder_ && decoder_->done();
   if (tells() || !part_known_ || enough || early_.size() > kSymbolsMax) {
-    return "it sent symbols unasked";
+    return "it sent unrequested sketch symbols";
   }
   early_.insert(early_.end(), symbols->begin(), symbols->end());
   if (decoder_) find(repository);
@@ -188,9 +188,9 @@ Survey::Verdict Survey::hear_symbols(crdt::Repository& repository, BytesView enc
 Survey::Verdict Survey::hear_part(crdt::Repository& repository, const Compare& part) {
   crdt::ByteReader in(part.symbols);
   Bytes end(in.short_run(kRowBytesMax));
-  if (in.bad()) return "it surveys up to no row that there can be";
+  if (in.bad()) return "it sent an invalid reconciliation range";
   if (tells() || part_known_ || (!end.empty() && end <= next_)) {
-    return "it surveys what it has surveyed";
+    return "it repeated a reconciliation range";
   }
   part_end_ = std::move(end);
   part_known_ = true;
@@ -204,7 +204,7 @@ Survey::Verdict Survey::hear_names(const Compare& compare) {
   if (!named) return named.error().message;
   if (tells()) found_ = *named;
   append(theirs_, std::move(*named));
-  if (too_much(theirs_)) return "it names more than a survey may";
+  if (too_much(theirs_)) return "it sent too many names during set reconciliation";
   return std::nullopt;
 }
 
@@ -220,7 +220,7 @@ Survey::Verdict Survey::take(Instant now, crdt::Repository& repository, const Co
   } else if (compare.step == Step::kPartSymbols) {
     return hear_symbols(repository, compare.symbols);
   } else if (compare.step == Step::kPartMore && told) {
-    if (source_->made() > 2 * kSymbolsMax) return "it wants symbols without an end";
+    if (source_->made() > 2 * kSymbolsMax) return "it requested too many sketch symbols";
     const std::uint64_t made = source_->made();
     const bool doubles = made < kSymbolsDoubled;
     const std::uint64_t more = doubles ? made : (made - kSymbolsDoubled / 2) / 8;

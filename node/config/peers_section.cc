@@ -19,7 +19,7 @@ void refuse_duplicate_peer(ConfigReader& entry, const gossip::PeerConfig& peer,
     entry.fail("name", "this is the peer itself; list only the others");
   }
   for (const gossip::PeerConfig& other : replica.gossip.peers) {
-    if (other.name == peer.name) entry.fail("name", "two peers are called " + peer.name);
+    if (other.name == peer.name) entry.fail("name", "two peers are named " + peer.name);
     if (other.public_key == peer.public_key) {
       entry.fail("public_key", other.name + " and " + peer.name +
                                    " have the same key; each peer needs its own (muster init)");
@@ -87,6 +87,7 @@ void read_cluster_secret(const SecretSource& source, ConfigFiles& files, gossip:
 void load_peers_section(ConfigReader section, ConfigFiles& files, Config& config) {
   gossip::Config& gossip = config.replica.gossip;
   config.peers_listen = section.address("listen");
+  gossip.listen = config.peers_listen;
   gossip.cluster = section.name("cluster");
   config.membership_file = files.path(section.text_or("membership_file", ""));
   const SecretSource secret{"peers.cluster_secret_file",

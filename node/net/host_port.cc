@@ -5,7 +5,8 @@
 namespace node {
 
 crdt::Result<HostPort> parse_host_port(std::string_view text) {
-  const crdt::Error wrong("\"" + std::string(text) + "\" is not host:port, as in 127.0.0.1:7100");
+  const crdt::Error wrong("\"" + std::string(text) +
+                          "\" is not host:port, such as 127.0.0.1:7100 or [::1]:7100");
   const std::size_t colon = text.rfind(':');
   if (colon == std::string_view::npos) return wrong;
   std::string_view host = text.substr(0, colon);

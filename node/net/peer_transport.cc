@@ -4,10 +4,12 @@
 #include <boost/asio/connect.hpp>
 #include <deque>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "gossip/protocol/seed_dial.h"
 #include "node/net/host_port.h"
 #include "node/net/tcp.h"
 
@@ -50,6 +52,7 @@ struct Dialling {
   Resolver resolver;
   TcpSocket socket;
   Timer timer;
+  std::optional<tcp::endpoint> seed_endpoint;  // Set for a connection attempt to a seed.
   bool timed_out = false;
   bool over = false;
 };
@@ -94,7 +97,7 @@ class PeerTransport::Impl {
     if (found == links_.end() || found->second->closing || send.bytes.empty()) return;
     const LinkPtr link = found->second;
     if (link->out_bytes + send.bytes.size() > kBacklogBytesMax) {
-      return fail(link, "the peer does not read what it is sent");
+      return fail(link, "the peer does not read fast enough; the send buffer is full");
     }
     link->out_bytes += send.bytes.size();
     link->out.push_back(std::move(send.bytes));
@@ -114,20 +117,16 @@ class PeerTransport::Impl {
   }
 
   void dial(const std::string& address) {
-    const auto target = parse_host_port(address);
+    const std::optional<std::string> seed = gossip::seed_of_dial(address);
+    const auto target = parse_host_port(seed.value_or(address));
     if (!target) return dial_failed(address, target.error().message);
-    if (links_.size() + dials_.size() >= kLinksMax) return dial_failed(address, "too many links");
-    const auto dialling = std::make_shared<Dialling>(address, io_.get_executor());
-    dials_.insert(dialling);
-    dialling->timer.expires_after(kConnectTimeout);
-    dialling->timer.async_wait([dialling](error_code error) {
-      if (error || dialling->over) return;
-      dialling->timed_out = true;
-      cancel(*dialling);
-    });
     error_code not_numeric;
-    const auto numeric = asio::ip::make_address(target->host, not_numeric);
-    if (!not_numeric) return connect(dialling, {tcp::endpoint(numeric, target->port)});
+    const tcp::endpoint numeric(asio::ip::make_address(target->host, not_numeric), target->port);
+    if (seed) return not_numeric ? resolve_seed(address, *target) : queue_seed(address, {numeric});
+    const DiallingPtr dialling = begin_dial(address);
+    if (!dialling) return;
+    limit_time(dialling);
+    if (!not_numeric) return connect(dialling, {numeric});
     dialling->resolver.async_resolve(
         target->host, std::to_string(target->port),
         [this, dialling](error_code error, const tcp::resolver::results_type& found) {
@@ -138,6 +137,9 @@ class PeerTransport::Impl {
   }
 
   void drop_links() {
+    seed_lookups_.clear();
+    seeds_waiting_.clear();
+    seed_endpoints_.clear();
     for (const auto& [id, link] : std::exchange(links_, {})) shut(*link);
     for (const auto& dialling : std::exchange(dials_, {})) {
       dialling->over = true;
@@ -180,7 +182,8 @@ class PeerTransport::Impl {
     tune(socket);
     const auto link = std::make_shared<Link>(intake_.next_link(), std::move(socket));
     links_.emplace(link->id, link);
-    const std::string from = address.empty() ? origin_of(link->socket) : std::string();
+    const bool unknown_end = address.empty() || gossip::seed_of_dial(address);
+    const std::string from = unknown_end ? origin_of(link->socket) : std::string();
     static_cast<void>(intake_.submit(LinkOpened{link->id, address, from}));
     read(link);
   }
@@ -204,7 +207,7 @@ class PeerTransport::Impl {
           // Whoever is being closed by order is not listened to any more.
           if (!link->closing &&
               !intake_.submit(LinkBytes{link->id, crdt::Bytes(link->in.data(), count)})) {
-            return fail(link, "this peer has too much to do");
+            return fail(link, "this peer is overloaded");
           }
           read(link);
         });
@@ -235,6 +238,65 @@ class PeerTransport::Impl {
     });
   }
 
+  // Reports a failure and returns null if there is no room.
+  DiallingPtr begin_dial(const std::string& address) {
+    if (links_.size() + dials_.size() >= kLinksMax) {
+      dial_failed(address, "too many links");
+      return nullptr;
+    }
+    return *dials_.insert(std::make_shared<Dialling>(address, io_.get_executor())).first;
+  }
+
+  static void limit_time(const DiallingPtr& dialling) {
+    dialling->timer.expires_after(kConnectTimeout);
+    dialling->timer.async_wait([dialling](error_code error) {
+      if (error || dialling->over) return;
+      dialling->timed_out = true;
+      cancel(*dialling);
+    });
+  }
+
+  // The resolver's own timeout applies. Each seed has one lookup at a time, so that lookups do not
+  // pile up while DNS is slow.
+  void resolve_seed(const std::string& address, const HostPort& target) {
+    if (seed_lookups_.contains(address)) return;
+    const DiallingPtr lookup = begin_dial(address);
+    if (!lookup) return;
+    seed_lookups_.insert(address);
+    lookup->resolver.async_resolve(
+        target.host, std::to_string(target.port),
+        [this, lookup](error_code error, const tcp::resolver::results_type& found) {
+          if (lookup->over) return;
+          dials_.erase(lookup);
+          seed_lookups_.erase(lookup->address);
+          if (error) return dial_failed(lookup->address, error.message());
+          queue_seed(lookup->address, std::vector<tcp::endpoint>(found.begin(), found.end()));
+        });
+  }
+
+  void queue_seed(const std::string& address, const std::vector<tcp::endpoint>& endpoints) {
+    for (const tcp::endpoint& endpoint : endpoints) {
+      if (seed_endpoints_.size() == kSeedAddressesMax) break;
+      if (seed_endpoints_.insert(endpoint).second) seeds_waiting_.emplace_back(address, endpoint);
+    }
+    connect_seeds();
+  }
+
+  void connect_seeds() {
+    const auto connecting = [this] { return seed_endpoints_.size() - seeds_waiting_.size(); };
+    while (!seeds_waiting_.empty() && connecting() < kSeedDialsMax) {
+      const auto [address, endpoint] = std::move(seeds_waiting_.front());
+      seeds_waiting_.pop_front();
+      if (const DiallingPtr dialling = begin_dial(address)) {
+        dialling->seed_endpoint = endpoint;
+        limit_time(dialling);
+        connect(dialling, {endpoint});
+      } else {
+        seed_endpoints_.erase(endpoint);
+      }
+    }
+  }
+
   void connect(const DiallingPtr& dialling, const std::vector<tcp::endpoint>& endpoints) {
     asio::async_connect(dialling->socket, endpoints,
                         [this, dialling](error_code error, const tcp::endpoint&) {
@@ -246,9 +308,16 @@ class PeerTransport::Impl {
     dialling->over = true;
     dialling->timer.cancel();
     dials_.erase(dialling);
-    if (dialling->timed_out) return dial_failed(dialling->address, "no answer in time");
-    if (error) return dial_failed(dialling->address, error.message());
-    open(std::move(dialling->socket), dialling->address);
+    if (dialling->timed_out) {
+      dial_failed(dialling->address, "connection timed out");
+    } else if (error) {
+      dial_failed(dialling->address, error.message());
+    } else {
+      open(std::move(dialling->socket), dialling->address);
+    }
+    if (!dialling->seed_endpoint) return;
+    seed_endpoints_.erase(*dialling->seed_endpoint);
+    connect_seeds();
   }
 
   void dial_failed(const std::string& address, const std::string& reason) {
@@ -288,6 +357,9 @@ class PeerTransport::Impl {
   std::string address_;
   std::map<gossip::LinkId, LinkPtr> links_;
   std::set<DiallingPtr> dials_;
+  std::set<std::string> seed_lookups_;      // Seed dials whose names are being resolved.
+  std::set<tcp::endpoint> seed_endpoints_;  // Waiting or connecting.
+  std::deque<std::pair<std::string, tcp::endpoint>> seeds_waiting_;  // With their seed dials.
   std::uint64_t bytes_sent_ = 0;
   std::uint64_t bytes_received_ = 0;
   bool stopped_ = false;

@@ -30,6 +30,10 @@ class PeerTransport {
   static constexpr std::size_t kBacklogBytesMax = 8 << 20;  // A peer this far behind asks anew.
   static constexpr std::size_t kReadBytes = 64 << 10;       // A frame's limit is of this order.
   static constexpr std::chrono::milliseconds kConnectTimeout{3000};  // One lost SYN, sent again.
+  // Concurrent connection attempts to seeds. The other addresses wait, so that a name with many
+  // addresses leaves room for ordinary dials.
+  static constexpr std::size_t kSeedDialsMax = 16;
+  static constexpr std::size_t kSeedAddressesMax = 1'024;  // Waiting or connecting; one per peer.
 
   // An empty address listens nowhere: such a node only dials.
   [[nodiscard]] static crdt::Result<std::unique_ptr<PeerTransport>> listen(
@@ -47,6 +51,8 @@ class PeerTransport {
 
   void send(LinkSend&& send);
   void close(gossip::LinkId link);  // After what is queued has left, or 3 s.
+  // An ordinary dial yields one LinkOpened or DialFailed. A seed dial (gossip/protocol/seed_dial.h)
+  // yields one for each address of the host that is not already being tried.
   void dial(const std::string& address);
 
   // Closes all links and ends all dials, without events.

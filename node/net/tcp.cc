@@ -24,7 +24,7 @@ crdt::Result<TcpAcceptor> listen_on(boost::asio::io_context& io, const std::stri
   }
   if (error) {
     return crdt::Error("cannot listen on " + address + ": " + error.message() +
-                       "; stop what uses it, or set another address");
+                       "; stop the process that uses it, or configure another address");
   }
   return acceptor;
 }

@@ -82,15 +82,16 @@ std::optional<gossip::RosterState> ReplicaCore::member_state() const {
 
 std::string_view ReplicaCore::why_unfit() const {
   if (!repository.catching_up().empty()) {
-    return "this peer is catching up with the others; ask another one, or, where none is left, "
-           "start this one with --accept-restored";
+    return "this peer is catching up with the others; use another peer, or restart this one with "
+           "--accept-restored if no other is left";
   }
   const auto state = member_state();
   if (state == gossip::RosterState::kJoining) {
-    return "this peer is joining its cluster and does not hold all of it yet; ask another one";
+    return "this peer is joining its cluster and does not have all the data yet; use another peer";
   }
   if (state == gossip::RosterState::kRemoved) {
-    return "this peer was removed from its cluster, and nobody would hear of it; ask another one";
+    return "this peer was removed from its cluster, so changes would not be replicated; use "
+           "another peer";
   }
   return {};
 }
@@ -110,7 +111,7 @@ void ReplicaCore::reply(const HttpRequest& to, int status, std::string body,
 }
 
 void ReplicaCore::refuse_method(const HttpRequest& to, std::string_view allowed) {
-  reply(to, 405, "This address takes " + std::string(allowed) + " only.\n", "text/plain");
+  reply(to, 405, "This path accepts " + std::string(allowed) + " only.\n", "text/plain");
 }
 
 }  // namespace node

@@ -64,7 +64,7 @@ class Replica::Impl {
       return admin_.serve(now, request, [&] { return status(now); });
     }
     if (routes_.serve(request)) return;
-    core_.reply(request, 404, "There is nothing at this address.\n", "text/plain");
+    core_.reply(request, 404, "Not found.\n", "text/plain");
   }
 
   void on(const Now&, const HttpGone& gone) {

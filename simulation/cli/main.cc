@@ -57,7 +57,7 @@ Faults
   during-join.
   --faults partition,crash allows just these, and uses all of them; --faults none uses none. Of
   --faults default or all each run draws some; --faults default,put-back adds one; --faults=-wipe
-  takes one out.
+  takes one out. Only if named, and not part of all: move, which restarts nodes on new addresses.
 
 Stores
   memory: rows in memory behind production's journal and write-behind; a commit is there or not.

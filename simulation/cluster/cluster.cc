@@ -50,6 +50,7 @@ void Cluster::set_up(NodeIndex index, const Setup& setup) {
   CHECK(node.driver == nullptr);
   node.config = config_of(options_, index, setup);
   node.retired = false;
+  node.moves = 0;
   node.place = Place::kServes;
 }
 
@@ -378,9 +379,9 @@ void Cluster::perform(Node& node, node::Effects&& effects) {
     note(node, "closes a link", "");
     network_.close(node.index, close.link);
   }
-  for (const node::Dial& dial : effects.dials) {
-    note(node, "dials", dial.address);
-    network_.dial(node.index, static_cast<NodeIndex>(dial.address.front() - 'a'), dial.address);
+  for (const node::Dial& wanted : effects.dials) {
+    note(node, "dials", wanted.address);
+    dial(node, wanted.address);
   }
   const auto on_answer = [this, &node, life = node.life](auto answer) {
     if (node.life == life) submit(node, std::move(answer));
@@ -400,11 +401,11 @@ void Cluster::perform(Node& node, node::Effects&& effects) {
   for (node::Notice& notice : effects.notices) {
     note(node, "notes", notice.text);
     if (notice.text.starts_with("caught up")) coverage_.reach(Mark::kCaughtUp);
-    if (notice.text.ends_with("is lost: no peer holds a sound copy")) node.lost_record = true;
-    if (notice.text.find("under the same vector") != std::string::npos) {
+    if (notice.text.ends_with("is lost: no peer has an intact copy")) node.lost_record = true;
+    if (notice.text.find("under the same version vector") != std::string::npos) {
       united_ = node.config.name + ": " + notice.text;
     }
-    if (notice.text.starts_with("this machine's memory went back")) {
+    if (notice.text.starts_with("this machine was restored from a memory snapshot")) {
       went_back_ = node.config.name + ": " + notice.text;
     }
     if (notice.level == node::Level::kDebug) continue;

@@ -105,6 +105,8 @@ class Cluster final : private NetworkUser {
   // Dies when its next commit is over, before anybody hears of it.
   void crash_before_effects(NodeIndex node, Duration down);
   void cancel_crash(NodeIndex node);
+  // Gives the node a new address. Dials to the old one time out. REQUIRES that it is down.
+  void move(NodeIndex node);
   void pause(NodeIndex node, Time until);
   void resume(NodeIndex node);
   void set_commit_mean(NodeIndex node, Duration mean);
@@ -164,6 +166,9 @@ class Cluster final : private NetworkUser {
   void on_wake(Node& node);
   void perform(Node& node, std::vector<Work>&& work);
   void perform(Node& node, node::Effects&& effects);
+  void dial(Node& node, const std::string& address);
+  [[nodiscard]] std::string address_of(NodeIndex node) const;
+  [[nodiscard]] std::vector<NodeIndex> resolve_seed() const;
   void answer(Node& node, node::HttpReply&& reply);
   void drop_exchanges(Node& node, node::ExchangeId first_kept);
   void died_within(Node& node);

@@ -34,7 +34,8 @@ struct Cluster::Node final : node::Performer {
   std::uint64_t started_as = 0;       // Which of its starts draws what this life draws.
   std::uint64_t rebuilds_before = 0;  // This life.
   std::uint64_t losses = 0;
-  std::uint64_t life = 0;  // Tells what an earlier life scheduled from what this one did.
+  std::uint64_t moves = 0;  // Address changes.
+  std::uint64_t life = 0;   // Tells what an earlier life scheduled from what this one did.
   bool host_up = true;
   bool retired = false;
   Place place = Place::kEmpty;

@@ -47,7 +47,7 @@ void Joining::hang_up() {
 
 void Joining::on(const node::Event& event) {
   if (const auto* opened = std::get_if<node::LinkOpened>(&event)) {
-    const bool wanted = !link_ && opened->address == name_of(sponsor_);
+    const bool wanted = !link_ && opened->address.starts_with(name_of(sponsor_));
     if (!wanted) return cluster_.network().close(machine_, opened->link);
     link_ = opened->link;
     cluster_.network().send(machine_, *link_, joiner_->start());
@@ -59,7 +59,7 @@ void Joining::on(const node::Event& event) {
     link_.reset();
     next(closed->reason);
   } else if (const auto* failed = std::get_if<node::DialFailed>(&event)) {
-    if (!link_ && failed->address == name_of(sponsor_)) next(failed->reason);
+    if (!link_ && failed->address.starts_with(name_of(sponsor_))) next(failed->reason);
   }
 }
 

@@ -331,6 +331,10 @@ void Nemesis::begin_node_fault(const Fault& fault, NodeIndex node) {
     case FaultKind::kPowerLoss:
     case FaultKind::kAllDown:
       return take_down(node, Death::kHost, fault.lasts);
+    case FaultKind::kMove:
+      if (!cluster_.running(node)) return;
+      take_down(node, Death::kProcess, fault.lasts);
+      return cluster_.move(node);
     case FaultKind::kPause:
       coverage_.reach(Mark::kNodePaused);
       return cluster_.pause(node, scheduler_.now() + fault.lasts);

@@ -28,6 +28,7 @@ const std::vector<FaultInfo> kAll{
     {FaultKind::kCrash, "crash", "{nodes} crash and start again", true},
     {FaultKind::kPowerLoss, "power-loss", "{nodes} lose power and come back", true},
     {FaultKind::kAllDown, "all-down", "all nodes lose power at once", true},
+    {FaultKind::kMove, "move", "{nodes} restart on new addresses", false},
     {FaultKind::kPause, "pause", "{nodes} stop for a while and go on", true},
     {FaultKind::kWipe, "wipe", "{nodes} come back with an empty disk", true},
     {FaultKind::kRollback, "rollback", "{nodes} come back with an old copy of their store", true},
@@ -59,9 +60,11 @@ std::set<FaultKind> default_faults() {
   return kinds;
 }
 
+// Leaves out kMove, which changes every node's configuration.
 std::set<FaultKind> every_fault() {
   std::set<FaultKind> kinds;
   for (const FaultInfo& info : kAll) kinds.insert(info.kind);
+  kinds.erase(FaultKind::kMove);
   return kinds;
 }
 
@@ -269,7 +272,7 @@ Options draw_options(const Options& asked, bool exactly) {
   // What a node forgot before it stopped it counts out when it first reads all that it stores.
   if (options.keep > 0us) options.walk_after = 30s;
   for (const FaultKind kind : asked.faults) {
-    if (!exactly && dice.chance(1, 2)) options.faults.erase(kind);
+    if (!exactly && kind != FaultKind::kMove && dice.chance(1, 2)) options.faults.erase(kind);
   }
   if (!exactly && Dice(asked.seed, "nothing lost").chance(1, 3)) leave_out_losses(options.faults);
   draw_members(options, exactly);

@@ -36,6 +36,7 @@ enum class FaultKind {
   kCrash,      // The process dies at some store operation; its host says so to the others.
   kPowerLoss,  // The whole host goes: nobody is told.
   kAllDown,    // All at once.
+  kMove,       // It restarts on a new address. Only runs that name this fault have seeds.
   kPause,      // It stops, and goes on as if nothing had been.
   kWipe,       // It comes back under its name with an empty disk.
   kRollback,   // It comes back with an older copy of its store.

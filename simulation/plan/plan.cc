@@ -19,6 +19,7 @@ constexpr Duration kFaultTail = 2s;  // Before the end: the last fault should ha
 constexpr Duration kSlackFaultEvery = 2min;
 constexpr Duration kSlackDownMean = 3min;
 constexpr Duration kSlackDownMax = 1h;
+constexpr Duration kMoveEvery = 90s;
 constexpr Duration kAgainMax = 3s;  // Links are dialled again within two.
 
 std::vector<NodeIndex> draw_nodes(Dice& dice, std::uint64_t nodes, std::uint64_t count) {
@@ -71,12 +72,27 @@ std::vector<Fault> draw_slack_faults(const Options& options) {
   return faults;
 }
 
+// Uses a separate random stream, so that adding moves to a run leaves its other faults in place.
+std::vector<Fault> draw_moves(const Options& options) {
+  std::vector<Fault> faults;
+  if (!options.faults.contains(FaultKind::kMove)) return faults;
+  Dice dice(options.seed, "moves");
+  for (Time at = dice.between(0us, std::min(kMoveEvery, options.length / 2)); at < options.length;
+       at += dice.exponential(kMoveEvery)) {
+    Fault fault = draw_fault(dice, {FaultKind::kMove}, options, at);
+    if (dice.chance(1, 2)) fault.nodes = draw_nodes(dice, options.nodes, options.nodes);
+    faults.push_back(std::move(fault));
+  }
+  return faults;
+}
+
 std::vector<Fault> draw_faults(const Options& options) {
   Dice dice(options.seed, "faults");
   std::vector<FaultKind> kinds(options.faults.begin(), options.faults.end());
   std::erase_if(kinds, is_about_slack);
   const bool may_break = std::erase(kinds, FaultKind::kBroken) > 0;
   std::erase(kinds, FaultKind::kDuringJoin);  // Drawn with the joins.
+  std::erase(kinds, FaultKind::kMove);
   std::vector<Fault> faults;
   const Time end = options.length - kFaultTail;
   for (Time at = dice.exponential(options.fault_every); at < end && !kinds.empty();
@@ -88,6 +104,7 @@ std::vector<Fault> draw_faults(const Options& options) {
     faults.push_back(draw_fault(dice, kinds, options, over));
   }
   for (Fault& fault : draw_slack_faults(options)) faults.push_back(std::move(fault));
+  for (Fault& fault : draw_moves(options)) faults.push_back(std::move(fault));
   std::stable_sort(faults.begin(), faults.end(),
                    [](const Fault& a, const Fault& b) { return a.at < b.at; });
   const std::uint64_t minority = (options.nodes - 1) / 2;

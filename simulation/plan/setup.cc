@@ -131,6 +131,8 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   gossip.roster = setup.roster;
   gossip.cluster_secret = setup.cluster_secret;
   if (!setup.operators.empty()) gossip.address = name_of(node);
+  gossip.listen = name_of(node);
+  if (options.faults.contains(FaultKind::kMove)) gossip.seeds = {kSeedName};
   if (options.personas > 0) enable_personas(options, config);
   config.app.webhooks = webhook_endpoints(options);
   if (options.keep == 0us) return config;

@@ -29,6 +29,9 @@ inline constexpr std::chrono::seconds kPersonaSweep{120};
 
 inline constexpr const char* kClusterName = "simulation";
 
+// The one seed of runs with FaultKind::kMove. Cluster resolves it.
+inline constexpr const char* kSeedName = "seed.simulation";
+
 struct Setup {
   gossip::PrivateKey identity;
   char letter = 'a';

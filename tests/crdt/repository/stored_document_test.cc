@@ -167,7 +167,7 @@ TEST(StoredDocument, IsRefusedWhereItsLeavesAreLargerThanItsRow) {
     return read ? "" : read.error().message;
   };
   EXPECT_EQ(with(20'000), "");
-  EXPECT_EQ(with(45'000), "it is larger than a document may be");
+  EXPECT_EQ(with(45'000), "it exceeds the document size limit");
 }
 
 // A damaged record waited for a peer that was removed: only a restart ended that.

@@ -96,7 +96,7 @@ TEST(HostileChannel, RefusesAnUnknownResponderBeforeShowingItsOwnKey) {
   static_cast<void>(pair.responder.start());
   const Received second = pair.responder.receive(pair.initiator.start()).value();
   expect_dead(pair.initiator, second.to_send,
-              "another peer answers there, with the key " + to_hex(public_key_of(test_key(66))));
+              "a different peer answered, with the key " + to_hex(public_key_of(test_key(66))));
   EXPECT_FALSE(pair.initiator.remote_static());
   EXPECT_EQ(pair.initiator.remote_payload(), "");
 }
@@ -129,7 +129,7 @@ TEST(HostileChannel, RefusesAnotherPrologueAndAnotherPreSharedKey) {
   static_cast<void>(pair.responder.start());
   const Received answer = pair.responder.receive(pair.initiator.start()).value();
   const Bytes third = pair.initiator.receive(answer.to_send).value().to_send;
-  expect_dead(pair.responder, third, "a message does not authenticate");
+  expect_dead(pair.responder, third, "a message failed authentication");
 }
 
 TEST(HostileChannel, RefusesALongHandshakeMessageByItsLengthAlone) {
@@ -148,10 +148,9 @@ TEST(HostileChannel, HoldsAHandshakeMessageOfTheLimitAndNoLonger) {
 TEST(HostileChannel, RefusesMessagesTooShortToBeOne) {
   SecureChannel responder = make_channel(Role::kResponder);
   static_cast<void>(responder.start());
-  expect_dead(responder, BytesView("\x00\x00", 2), "a message of 0 bytes is too short to be one");
+  expect_dead(responder, BytesView("\x00\x00", 2), "a message of 0 bytes is too short");
   HostilePeer peer;
-  expect_dead(peer.victim, BytesView("\x00\x10", 2),
-              "a message of 16 bytes is too short to be one");
+  expect_dead(peer.victim, BytesView("\x00\x10", 2), "a message of 16 bytes is too short");
 }
 
 TEST(HostileChannel, RefusesGarbageReplayReorderingAndLoss) {
@@ -163,7 +162,7 @@ TEST(HostileChannel, RefusesGarbageReplayReorderingAndLoss) {
     for (std::size_t i = 0; i + 1 < order.size(); ++i) {
       ASSERT_TRUE(pair.responder.receive(sealed[order[i]]));
     }
-    expect_dead(pair.responder, sealed[order.back()], "a message does not authenticate");
+    expect_dead(pair.responder, sealed[order.back()], "a message failed authentication");
   };
   expect_refused({0, 0});
   expect_refused({0, 1, 0});
@@ -175,7 +174,7 @@ TEST(HostileChannel, RefusesGarbageReplayReorderingAndLoss) {
 TEST(HostileChannel, RefusesItsOwnMessagesReflected) {
   ChannelPair pair;
   pair.establish();
-  expect_dead(pair.initiator, pair.initiator.seal("mine"), "a message does not authenticate");
+  expect_dead(pair.initiator, pair.initiator.seal("mine"), "a message failed authentication");
 }
 
 TEST(HostileChannel, RefusesWhereAnyOctetOfATransportMessageIsFlipped) {
@@ -189,7 +188,7 @@ TEST(HostileChannel, RefusesWhereAnyOctetOfATransportMessageIsFlipped) {
     pair.establish();
     Bytes stream = pair.initiator.seal("a frame");
     stream[at] ^= 0x01;
-    expect_dead(pair.responder, stream, "a message does not authenticate");
+    expect_dead(pair.responder, stream, "a message failed authentication");
   }
 }
 
@@ -226,7 +225,7 @@ TEST(HostileChannel, RefusesPartsThatSayTooLittleAndKindsItDoesNotKnow) {
 TEST(HostileChannel, RefusesAPeerThatRekeyedWithoutSayingSo) {
   HostilePeer peer;
   peer.send->rekey();
-  expect_dead(peer.victim, peer.sealed('\0' + Bytes("x")), "a message does not authenticate");
+  expect_dead(peer.victim, peer.sealed('\0' + Bytes("x")), "a message failed authentication");
 }
 
 }  // namespace

@@ -229,12 +229,11 @@ TEST(SecureChannel, TellsACleanEndFromABrokenOne) {
     // 40: the second part of the frame is missing whole.
     const Bytes stream = pair.initiator.seal(pattern(kPartBytesMax + 40 - 2 - 1 - kTagBytes));
     ASSERT_TRUE(pair.responder.receive(stream.substr(0, stream.size() - lacking)));
-    EXPECT_EQ(pair.responder.end_of_stream().error().message,
-              "the stream broke off inside a frame");
+    EXPECT_EQ(pair.responder.end_of_stream().error().message, "the stream ended inside a frame");
   }
   SecureChannel responder = make_channel(Role::kResponder);
   static_cast<void>(responder.start());
-  EXPECT_EQ(responder.end_of_stream().error().message, "the stream broke off inside the handshake");
+  EXPECT_EQ(responder.end_of_stream().error().message, "the stream ended inside the handshake");
   EXPECT_FALSE(responder.receive("x"));
 }
 

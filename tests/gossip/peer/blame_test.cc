@@ -55,7 +55,7 @@ class PeerBlame : public testing::Test {
 TEST_F(PeerBlame, AnIdThatWasNotAnnouncedIsNamed) {
   mallory.begin();
   mallory.say(gossip::Push{1, true, test::forged_change({123}, 1)});
-  expect_named("mallory broke a rule: it sent a first-hand change under a replica id");
+  expect_named("mallory violated the protocol: it sent its own change under a replica id");
 }
 
 TEST_F(PeerBlame, AnIncarnationThatJumpsIsCountedAndNamed) {
@@ -65,7 +65,7 @@ TEST_F(PeerBlame, AnIncarnationThatJumpsIsCountedAndNamed) {
   }
   EXPECT_EQ(victim.status().incarnation, 5U);
   EXPECT_EQ(victim.status().lies, 2U);
-  expect_named("mallory broke a rule: it names an incarnation");
+  expect_named("mallory violated the protocol: it sent an impossible incarnation");
 }
 
 TEST_F(PeerBlame, ALieThatIsRepeatedHidesNoOther) {
@@ -74,7 +74,7 @@ TEST_F(PeerBlame, ALieThatIsRepeatedHidesNoOther) {
   trent.say(gossip::Push{1, true, test::forged_change({123}, 1)});
   mallory.begin();
   for (int i = 0; i < 100; ++i) mallory.say(gossip::Swim{gossip::SwimKind::kNews, 0, {}, ~0ULL});
-  expect_named("trent broke a rule");
+  expect_named("trent violated the protocol");
   EXPECT_LE(victim.peer().last_refusals().size(), 16U);
 }
 
@@ -85,14 +85,14 @@ TEST_F(PeerBlame, RecordsThatNobodyWantedKeepNoOfferOpen) {
     victim.pass(1s);
   }
   EXPECT_TRUE(mallory.dropped());
-  expect_named("mallory did not send what it had offered");
+  expect_named("mallory did not send the data that it offered");
 }
 
 TEST_F(PeerBlame, WhoEndedARunIsNamedAndCannotEndTheNextAsSoonAsOthersCan) {
   grow_old();
   ASSERT_TRUE(claims_a_change_of(LonePeer::kRun, 1));
   victim.begin_run({78});
-  expect_named("mallory knew of changes by this peer that were not here");
+  expect_named("mallory reported changes by this peer that were missing here");
   grow_old();
   const auto before = victim.data();
   EXPECT_FALSE(claims_a_change_of({78}, 1));
@@ -107,7 +107,7 @@ TEST_F(PeerBlame, NobodyGivesUpOnASketchThatWasNeverSent) {
   mallory.begin();
   ASSERT_EQ(answer_to_other_sums(mallory), Compare::Step::kMask);
   mallory.say(Compare{Compare::Step::kAll, 1});
-  expect_named("mallory broke a rule: it gives up");
+  expect_named("mallory violated the protocol: it abandoned");
   victim.batch([](gossip::Peer&, crdt::Repository& held) { EXPECT_FALSE(held.wants_new_run()); });
 }
 

@@ -121,7 +121,7 @@ TEST_F(PeerHostile, AFirstHandChangeUnderAnotherIdIsRefusedAndNothingOfItIsStore
   mallory.begin();
   const auto before = victim.data();
   mallory.say(Push{1, true, forged_change({123}, 1)});
-  expect_dropped("a first-hand change under a replica id that it did not announce");
+  expect_dropped("its own change under a replica id that it did not announce");
   EXPECT_EQ(victim.data(), before);
 }
 
@@ -175,7 +175,7 @@ TEST_F(PeerHostile, BeginningWithoutHelloCostsTheLink) {
   mallory.shake_hands();
   const auto before = victim.data();
   mallory.say(Push{1, false, forged_change({123}, 1)});
-  expect_dropped("did not begin with Hello");
+  expect_dropped("first message was not Hello");
   EXPECT_EQ(victim.data(), before);
 }
 
@@ -208,7 +208,7 @@ TEST_F(PeerHostile, PartsOfAFragmentThatComeUnorderedCostTheLink) {
   mallory.say(Offer{scan(), 0, 1, true, {}, {{"k", 1}}, {}});
   ASSERT_TRUE(mallory.hear_a<gossip::Want>());
   mallory.say(FragmentPart{"k", 1, true, "second half"});
-  expect_dropped("unordered");
+  expect_dropped("out of order");
 }
 
 TEST_F(PeerHostile, AFragmentWithoutAnEndCostsTheLink) {
@@ -220,7 +220,7 @@ TEST_F(PeerHostile, AFragmentWithoutAnEndCostsTheLink) {
     ASSERT_FALSE(mallory.dropped());
     mallory.say(FragmentPart{"k", index++, false, part});
   }
-  expect_dropped("without an end");
+  expect_dropped("over the size limit");
 }
 
 TEST_F(PeerHostile, SmallPartsCannotKeepAFragmentOpenForEver) {
@@ -247,7 +247,7 @@ TEST_F(PeerHostile, AFragmentThatIsNoFragmentCostsTheLink) {
 
 TEST_F(PeerHostile, RecordsThatNobodyWantedAreNotStored) {
   mallory.begin();
-  mallory.say(gossip::Records{{{"t1", "unasked"}}});
+  mallory.say(gossip::Records{{{"t1", "unrequested"}}});
   EXPECT_TRUE(victim.data().empty());
 }
 
@@ -268,7 +268,7 @@ TEST_F(PeerHostile, AnOfferWhoseContentNeverComesMovesNoCursorAndEndsTheLink) {
     victim.pass(1s);
     if (!mallory.dropped()) mallory.say(gossip::Ping{});  // Alive, and yet of no use.
   }
-  expect_dropped("does not come");
+  expect_dropped("timed out waiting for the data");
   EXPECT_EQ(victim.status().our_cursor, 0u);
 }
 
@@ -350,7 +350,7 @@ TEST_F(PeerHostile, ATruncatedFrameIsRefusedWhole) {
   mallory.begin();
   const crdt::Bytes good = encode(Push{1, true, forged_change(HostilePeer::kRun, 1)});
   mallory.say_frame(good + good.substr(0, good.size() - 8));
-  expect_dropped("cut off");
+  expect_dropped("truncated");
   EXPECT_TRUE(victim.data().empty());
 }
 
@@ -419,7 +419,7 @@ TEST_F(PeerHostile, ASilentPeerIsPingedAndThenDropped) {
   victim.pass(2s);
   EXPECT_FALSE(mallory.dropped());
   victim.pass(2s);
-  expect_dropped("nothing heard");
+  expect_dropped("no response to a ping");
 }
 
 TEST_F(PeerHostile, APeerThatAnswersPingsIsKept) {
@@ -439,7 +439,7 @@ TEST_F(PeerHostile, AContextOfMoreWritersThanADocumentCanHaveIsNoneToAnswer) {
   crdt::VersionVector invented;
   for (std::uint64_t run = 1; run <= 65'000; ++run) invented.advance({run << 20}, 1);
   mallory.say(gossip::Want{{{"k", invented}}, {}});
-  expect_dropped("more writers of a document");
+  expect_dropped("a version vector with too many entries");
 }
 
 TEST_F(PeerHostile, AChangeThatNamesMoreThanAnOfferCanIsNotLogged) {
@@ -450,7 +450,7 @@ TEST_F(PeerHostile, AChangeThatNamesMoreThanAnOfferCanIsNotLogged) {
   }
   mallory.begin();
   mallory.say(Push{1, false, {{}, records}});
-  expect_dropped("names more than an offer can");
+  expect_dropped("a change with too many items");
   EXPECT_TRUE(victim.data().empty());
 }
 

@@ -93,7 +93,7 @@ class PeerNamesHostile : public testing::Test {
 
 TEST_F(PeerNamesHostile, ReferringToWhatWasNeverToldCostsTheLink) {
   const auto change = forged_change(HostilePeer::kRun, 1, "channel/T/C");
-  expect_dropped_once(push(change), "a push of a peer names a document wrongly");
+  expect_dropped_once(push(change), "a push has an invalid or duplicate document key");
 }
 
 TEST_F(PeerNamesHostile, AnIdThatWasToldAsANameIsStillNotTheSendersOwn) {
@@ -101,12 +101,12 @@ TEST_F(PeerNamesHostile, AnIdThatWasToldAsANameIsStillNotTheSendersOwn) {
   const Bytes definitions = crdt::ToldNames().tell(names);
   ASSERT_NE(definitions.find(crdt::big_endian(123)), Bytes::npos);
   expect_dropped_once(gossip::encode_names(definitions) + encoded,
-                      "a first-hand change under a replica id that it did not announce");
+                      "its own change under a replica id that it did not announce");
 }
 
 TEST_F(PeerNamesHostile, ANamePastTheTableCostsTheLink) {
   const Bytes past = crdt::ByteWriter().varint(crdt::kNameSlots).varint(4).octets("name").take();
-  expect_dropped_once(gossip::encode_names(past), "names of a peer break a limit");
+  expect_dropped_once(gossip::encode_names(past), "name definitions exceed a limit");
 }
 
 // A slot is redefined and the old push said again: it now speaks of the new document.
@@ -115,7 +115,7 @@ TEST_F(PeerNamesHostile, ARedefinedSlotMeansTheNewNameAndIsJudgedAnew) {
   Bytes definitions = crdt::ToldNames().tell(names);
   definitions.replace(definitions.find("channel/T/C"), 11, Bytes("channel\0T/C", 11));
   expect_dropped_once(gossip::encode_names(definitions) + encoded,
-                      "a push of a peer names a document wrongly");
+                      "a push has an invalid or duplicate document key");
 }
 
 }  // namespace

@@ -66,8 +66,8 @@ TEST(Peer, WhoHasAnotherSecretIsNamedByBothAndWhoSaysNoneIsNot) {
   EXPECT_EQ(others(0), "b signing c cluster ");
   EXPECT_EQ(others(1), "a signing c signing c cluster ");
   EXPECT_EQ(others(3), "");
-  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("b has another signing secret of Slack's")));
-  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("c has another cluster secret")));
+  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("b has a different Slack signing secret")));
+  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("c has a different cluster secret")));
 }
 
 TEST(Peer, AnnouncesANewSigningSecretOverItsLinks) {
@@ -195,7 +195,7 @@ TEST(Peer, SaysOnceThatTheOtherClustersNameDiffers) {
   config.cluster = "staging";
   mesh.restart(1, config);
   mesh.pass(std::chrono::seconds(100));
-  EXPECT_EQ(noted(mesh, "of a cluster with another name"), 2) << "each of the two dials";
+  EXPECT_EQ(noted(mesh, "a different cluster name"), 2) << "each of the two dials";
 }
 
 // A damaged document used to fail the whole offer: the link never went live, and no other channel's

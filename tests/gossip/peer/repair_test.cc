@@ -62,7 +62,7 @@ TEST_F(PeerRepair, ADocumentInMemoryHealsItsOwnRows) {
   mesh.flip(0, group("t/1"));
   mesh.pass(6min);
   EXPECT_EQ(mesh.document(0, "k"), before);
-  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("healed from memory")));
+  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("repaired from memory")));
 }
 
 TEST_F(PeerRepair, ALostHeaderIsHealedAndNoDotIsMintedTwice) {
@@ -128,7 +128,7 @@ TEST_F(PeerRepair, ADamagedRecordIsHealedAndOneThatNobodyElseHoldsIsGivenUp) {
   mesh.heal();
   mesh.pass(6min);
   ASSERT_TRUE(mesh.settle());
-  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("record t-shared is healed")));
+  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("record t-shared was repaired")));
   EXPECT_THAT(mesh.notices(), Contains(HasSubstr("record t-alone is lost")));
   expect_both_hold_all();
 }

@@ -245,8 +245,9 @@ TEST(PeerRoster, AForgedEntryIsRefusedCountedNamedAndNotStored) {
   ASSERT_TRUE(roster.mesh.settle());
   EXPECT_EQ(roster.mesh.digest(1).records, records + 1);
   EXPECT_EQ(roster.mesh.peer(1).roster_refusals(), 1U);
-  EXPECT_THAT(roster.mesh.peer(1).last_refusals(),
-              Contains(AllOf(HasSubstr("is no operator here"), HasSubstr("passed it on"))));
+  EXPECT_THAT(
+      roster.mesh.peer(1).last_refusals(),
+      Contains(AllOf(HasSubstr("is not an operator of this cluster"), HasSubstr("forwarded it"))));
   // Nor by a scan, which asks for what it lacks by name.
   roster.mesh.restart(1);
   ASSERT_TRUE(roster.mesh.settle());
@@ -259,17 +260,17 @@ TEST(PeerRoster, WhatAnOperatorHandsInIsJudgedToo) {
   stranger.operator_seed = tests::seed(7);
   const auto refused = roster.mesh.submit(0, to_record(kCluster, stranger.founder()));
   ASSERT_FALSE(refused.has_value());
-  EXPECT_THAT(refused.error().message, HasSubstr("is no operator here"));
-  EXPECT_THAT(roster.mesh.submit(0, {"t1", "v"}).error().message, HasSubstr("no roster entry"));
+  EXPECT_THAT(refused.error().message, HasSubstr("is not an operator of this cluster"));
+  EXPECT_THAT(roster.mesh.submit(0, {"t1", "v"}).error().message, HasSubstr("not a roster entry"));
 }
 
 TEST(PeerRoster, ATokenIsForOneKeyAndForItsTime) {
   RosterMesh roster(2);
   ASSERT_TRUE(roster.mesh.settle());
   ASSERT_EQ(roster.join(roster.token(1), "x", 2)->refusal, "");
-  EXPECT_THAT(roster.join(roster.token(1), "y", 2)->refusal, HasSubstr("used already, by x"));
+  EXPECT_THAT(roster.join(roster.token(1), "y", 2)->refusal, HasSubstr("already used by x"));
   roster.deliver();  // To the other peer, which knows it from then on.
-  EXPECT_THAT(roster.join(roster.token(1, 1), "y", 2, 1)->refusal, HasSubstr("used already"));
+  EXPECT_THAT(roster.join(roster.token(1, 1), "y", 2, 1)->refusal, HasSubstr("already used"));
   EXPECT_THAT(roster.join(roster.token(2, 0, 10), "y", 2)->refusal, HasSubstr("expired"));
   EXPECT_EQ(roster.mesh.peer(0).roster_refusals(), 2U);
 }
@@ -367,13 +368,13 @@ TEST(PeerRoster, ANodeThatWasRemovedDialsNobodyAnyMore) {
   roster.mesh.restart(2);
   roster.mesh.pass(std::chrono::seconds(30));
   EXPECT_THAT(roster.mesh.status(2), SizeIs(0));
-  EXPECT_THAT(roster.mesh.notices(), Contains(HasSubstr("removed this node from the cluster")));
+  EXPECT_THAT(roster.mesh.notices(), Contains(HasSubstr("removed this peer from the cluster")));
 }
 
 TEST(PeerRoster, APeerOfAFixedClusterWarnsOfAnothersEqualLetter) {
   Mesh mesh(2, 5, [](std::size_t, gossip::Config& config) { config.letter = 'b'; });
   ASSERT_TRUE(mesh.settle());
-  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("has this peer's letter in task numbers, b")));
+  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("same task-number suffix as this peer, b")));
   EXPECT_EQ(mesh.status(0).front().letter, 'b');
 }
 

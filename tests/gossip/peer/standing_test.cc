@@ -37,8 +37,8 @@ TEST(PeerStanding, AnUnannouncedRollbackIsFoundByWhatAPeerKnowsAndHealedByOneWho
   mesh.roll_back(0, backup);
   EXPECT_THAT(mesh.catching_up(0), IsEmpty());
   EXPECT_TRUE(falls_behind(mesh, 0));
-  EXPECT_THAT(mesh.catching_up(0), HasSubstr("b covers row 1 of a former run"));
-  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("this store went back in time")));
+  EXPECT_THAT(mesh.catching_up(0), HasSubstr("b has replicated this peer's log up to row 1,"));
+  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("this store was rolled back")));
   ASSERT_TRUE(mesh.settle());
   EXPECT_THAT(mesh.catching_up(0), IsEmpty());
   EXPECT_EQ(mesh.peer(0).rollbacks_found(), 1);
@@ -107,7 +107,7 @@ TEST(PeerStanding, ARestartThatLostNothingIsNoAlarm) {
     mesh.restart(static_cast<std::size_t>(i + 1) % 3);
     ASSERT_TRUE(mesh.settle());
   }
-  EXPECT_THAT(mesh.notices(), Not(Contains(HasSubstr("back in time"))));
+  EXPECT_THAT(mesh.notices(), Not(Contains(HasSubstr("rolled back"))));
 }
 
 TEST(PeerStanding, ASessionWithAPeerThatIsCatchingUpProvesNothing) {

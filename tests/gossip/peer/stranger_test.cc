@@ -48,7 +48,7 @@ TEST_F(PeerStranger, APeerOfAnotherClusterFailsInTheHandshake) {
   EXPECT_FALSE(neighbour.established());  // Its side gives up; an honest one would close.
   victim.pass(Peer::kHandshakeMax);
   EXPECT_TRUE(neighbour.dropped());
-  EXPECT_THAT(victim.notices(), Contains(HasSubstr("not known yet")));
+  EXPECT_THAT(victim.notices(), Contains(HasSubstr("an unknown peer")));
 }
 
 TEST_F(PeerStranger, RubbishInsteadOfAHandshakeIsClosed) {
@@ -64,7 +64,7 @@ TEST_F(PeerStranger, SilenceInsteadOfAHandshakeIsClosedAfterFiveSeconds) {
   EXPECT_FALSE(victim.closed(link));
   victim.pass(1ms);
   EXPECT_TRUE(victim.closed(link));
-  EXPECT_THAT(victim.notices(), Contains(HasSubstr("no handshake")));
+  EXPECT_THAT(victim.notices(), Contains(HasSubstr("handshake timed out")));
 }
 
 TEST_F(PeerStranger, AProvenKeyWithoutHelloIsClosedAfterFiveSeconds) {

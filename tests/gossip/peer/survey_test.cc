@@ -321,14 +321,14 @@ class PeerSurveyHostile : public testing::Test {
 
 TEST_F(PeerSurveyHostile, ARowThatNoStoreCanHoldCostsTheLink) {
   say(gossip::Compare::Step::kPart, crdt::ByteWriter().short_run(Bytes(600, 'd')).take());
-  expect_dropped("no row that there can be");
+  expect_dropped("invalid reconciliation range");
 }
 
 TEST_F(PeerSurveyHostile, TheSamePartTwiceCostsTheLink) {
   say(gossip::Compare::Step::kPart, crdt::ByteWriter().short_run("dk").take());
   EXPECT_FALSE(mallory.dropped());
   say(gossip::Compare::Step::kPart, crdt::ByteWriter().short_run("dk").take());
-  expect_dropped("what it has surveyed");
+  expect_dropped("repeated a reconciliation range");
 }
 
 TEST_F(PeerSurveyHostile, OneThatEndsWhatWasGivenUpLosesItsLink) {
@@ -342,7 +342,7 @@ TEST_F(PeerSurveyHostile, OneThatEndsWhatWasGivenUpLosesItsLink) {
   ASSERT_TRUE(last);
   EXPECT_EQ(last->step, gossip::Compare::Step::kPartAll);
   say(gossip::Compare::Step::kPartNames, gossip::encode(gossip::Named{1, {}, {}}));
-  expect_dropped("given up here");
+  expect_dropped("had abandoned");
 }
 
 }  // namespace

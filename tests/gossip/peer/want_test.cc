@@ -135,7 +135,7 @@ TEST_F(PeerWant, AskingForMoreThanAnOfferCanNameCostsTheLink) {
   for (int i = 0; i < 1'000; ++i) want.records.push_back("t" + std::to_string(i));
   for (int i = 0; i < 1'000 && !mallory.dropped(); ++i) mallory.say(want);
   EXPECT_TRUE(mallory.dropped());
-  EXPECT_THAT(victim.notices(), Contains(HasSubstr("more than an offer can name")));
+  EXPECT_THAT(victim.notices(), Contains(HasSubstr("requested too many items")));
 }
 
 TEST(PeerWantMesh, ANewPeerLearnsManyWindowsOfDocumentsAndRecords) {

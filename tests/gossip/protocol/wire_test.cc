@@ -82,6 +82,8 @@ class Maker {
                        static_cast<std::uint32_t>(number()),
                        number(),
                        list<MemberId>([&] { return MemberId{number()}; })};
+      case 17:
+        return Addresses{list<MemberAddress>([&] { return MemberAddress{{}, key()}; })};
       default:
         return swim();
     }
@@ -462,7 +464,7 @@ TEST(Wire, AMessageThatUnpacksToMoreThanShortOnesTakeIsRefused) {
     return Bytes(1, '\x01') + crdt::ByteWriter().varint(packed.size()).octets(packed).take();
   };
   const std::uint32_t words = kPackedBytesMax / 8;
-  EXPECT_NE(refusal(claim(words)).find("breaks a limit"), std::string::npos);  // It was read.
+  EXPECT_NE(refusal(claim(words)).find("exceeds a limit"), std::string::npos);  // It was read.
   EXPECT_NE(refusal(claim(1'000'000)).find("malformed"), std::string::npos);
 }
 

@@ -29,8 +29,7 @@ TEST(RosterEntry, ComesBackFromItsRecord) {
 
 TEST(RosterEntry, OfAnotherClusterIsNamedAsSuch) {
   const Admissions world;
-  EXPECT_THAT(fault_of(to_record("other", world.founder())),
-              HasSubstr("of another cluster, other"));
+  EXPECT_THAT(fault_of(to_record("other", world.founder())), HasSubstr("another cluster, other"));
 }
 
 TEST(RosterEntry, WithASignatureOfAnotherKeyIsRefused) {
@@ -59,9 +58,9 @@ TEST(RosterEntry, OfATokenAboutAnotherNodesKeyIsRefused) {
   ASSERT_EQ(fault_of(to_record(kCluster, world.joined(member, 1))), "");
   const Member victim = tests::member("b", RosterState::kJoining);
   member.node_key = victim.node_key;
-  EXPECT_THAT(fault_of(to_record(kCluster, world.joined(member, 1))), HasSubstr("its node's key"));
+  EXPECT_THAT(fault_of(to_record(kCluster, world.joined(member, 1))), HasSubstr("the peer's key"));
   member.signing_key = victim.signing_key;
-  EXPECT_THAT(fault_of(to_record(kCluster, world.joined(member, 1))), HasSubstr("its node's key"));
+  EXPECT_THAT(fault_of(to_record(kCluster, world.joined(member, 1))), HasSubstr("the peer's key"));
 }
 
 TEST(RosterEntry, OfATokenSaysNoMoreThanItsPermit) {
@@ -78,14 +77,14 @@ TEST(RosterEntry, OfATokenSaysNoMoreThanItsPermit) {
 TEST(RosterEntry, OfTheNodeItselfRemovesNobody) {
   const Member member = tests::member("a", RosterState::kRemoved);
   EXPECT_THAT(fault_of(to_record(kCluster, sign_as_self(kCluster, member, tests::identity("a")))),
-              HasSubstr("only an operator removes"));
+              HasSubstr("only an operator can remove"));
 }
 
 TEST(RosterEntry, UnderAnotherKeyThanItsOwnIsRefused) {
   const Admissions world;
   crdt::Record record = to_record(kCluster, world.founder());
   record.key.back() = static_cast<char>(record.key.back() ^ 1);
-  EXPECT_THAT(fault_of(record), HasSubstr("not encoded as entries are"));
+  EXPECT_THAT(fault_of(record), HasSubstr("encoding is not canonical"));
 }
 
 RC_GTEST_PROP(RosterEntryLaw, NoChangedOctetIsTakenAndNoneIsFatal, ()) {

@@ -52,7 +52,7 @@ TEST(Invitation, OfNoOperatorIsRefusedByTheRosterAndNotCounted) {
   Roster roster(kCluster, {verify_key_of(tests::seed(7))});
   for (const Invitation& invitation : both()) {
     const crdt::Record record = to_record(kCluster, invitation);
-    EXPECT_THAT(roster.judge(record), Optional(HasSubstr("is no operator here")));
+    EXPECT_THAT(roster.judge(record), Optional(HasSubstr("is not an operator of this cluster")));
     roster.insert(record);
   }
   EXPECT_TRUE(roster.outstanding(tests::wall(0)).empty());

@@ -55,14 +55,15 @@ TEST(JudgeJoin, LetsTheHolderOfATokenIn) {
 TEST(JudgeJoin, RefusesATokenThatAnotherKeyUsedAndNamesIt) {
   JoinWorld world;
   ASSERT_TRUE(world.ask(world.request("b")).has_value());
-  EXPECT_THAT(world.refusal(world.request("c")), HasSubstr("used already, by b"));
+  EXPECT_THAT(world.refusal(world.request("c")), HasSubstr("already used by b"));
 }
 
 // Both tasks that two such peers make at once would be called "7b".
 TEST(JudgeJoin, RefusesALetterThatAMemberHasAlready) {
   JoinWorld world;
   ASSERT_TRUE(world.ask(world.request("b", 1)).has_value());
-  EXPECT_THAT(world.refusal(world.request("c", 2)), HasSubstr("b has the letter b"));
+  EXPECT_THAT(world.refusal(world.request("c", 2)),
+              HasSubstr("b already has the task-number suffix b"));
 }
 
 TEST(JudgeJoin, RefusesAnAddressThatIsAnotherMembers) {
@@ -70,7 +71,7 @@ TEST(JudgeJoin, RefusesAnAddressThatIsAnotherMembers) {
   JoinRequest request = world.request("b");
   request.member.address = "a:7100";
   request = world.signed_request("b", 1, request.member);
-  EXPECT_THAT(world.refusal(request), HasSubstr("a is reached at a:7100 already"));
+  EXPECT_THAT(world.refusal(request), HasSubstr("a already has the address a:7100"));
 }
 
 TEST(JudgeJoin, RefusesATokenThatAnOperatorWithdrew) {
@@ -87,7 +88,7 @@ TEST(JudgeJoin, GivesBothKeysThatJoinedWithOneTokenInASplitTheirAnswersAgain) {
   world.roster.insert(to_record(kCluster, world.membership.joined("b", 1)));
   world.roster.insert(to_record(kCluster, world.membership.joined("c", 1)));
   for (const char* name : {"b", "c"}) EXPECT_EQ(world.refusal(world.request(name, 1)), "") << name;
-  EXPECT_THAT(world.refusal(world.request("d", 1)), HasSubstr("used already"));
+  EXPECT_THAT(world.refusal(world.request("d", 1)), HasSubstr("already used"));
 }
 
 TEST(JudgeJoin, GivesTheSameKeyTheSameAnswerEvenAfterExpiry) {
@@ -143,8 +144,8 @@ TEST(JudgeJoin, RefusesANameThatIsTakenAndAKeyThatWasRemoved) {
   gone.state = RosterState::kRemoved;
   gone.version = 2;
   world.roster.insert(to_record(kCluster, world.membership.by_operator(gone)));
-  EXPECT_THAT(world.refusal(world.request("b", 1)), HasSubstr("removed from the cluster for ever"));
-  EXPECT_THAT(world.refusal(world.request("b", 2)), HasSubstr("removed from the cluster for ever"));
+  EXPECT_THAT(world.refusal(world.request("b", 1)), HasSubstr("permanently removed"));
+  EXPECT_THAT(world.refusal(world.request("b", 2)), HasSubstr("permanently removed"));
 }
 
 // A joiner and the sponsor's channel, wired together.
@@ -224,9 +225,9 @@ TEST(JoinAnswer, OfASponsorThatPlantsAnOperatorIsNotTrusted) {
   answer.operators = {honest};
   EXPECT_FALSE(fault_of(link.token, answer).has_value());
   answer.operators.push_back(verify_key_of(tests::seed(7)));
-  EXPECT_THAT(fault_of(link.token, answer)->message, HasSubstr("names other operators"));
+  EXPECT_THAT(fault_of(link.token, answer)->message, HasSubstr("different operator keys"));
   answer.operators = {verify_key_of(tests::seed(7))};
-  EXPECT_THAT(fault_of(link.token, answer)->message, HasSubstr("names other operators"));
+  EXPECT_THAT(fault_of(link.token, answer)->message, HasSubstr("different operator keys"));
   answer.refusal = "no";
   EXPECT_EQ(fault_of(link.token, answer)->message, "no");
 }
@@ -235,7 +236,7 @@ TEST(JoinAnswer, OfASponsorThatPlantsAnOperatorIsNotTrusted) {
 TEST(JoinRefusal, SendsTheJoinerToTheNextSponsorOnlyWhereItIsThisOnesAlone) {
   JoinAnswer answer;
   EXPECT_FALSE(sends_elsewhere(answer));
-  answer.refusal = "this token was used already, by b";
+  answer.refusal = "this token was already used by b";
   EXPECT_FALSE(sends_elsewhere(answer));
   answer.refusal = "this peer is catching up with the others; ask another one";
   EXPECT_TRUE(sends_elsewhere(answer));

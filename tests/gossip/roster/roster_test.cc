@@ -52,9 +52,9 @@ TEST(Roster, RefusesAnUnknownOperatorAndSaysWho) {
   stranger.operator_seed = tests::seed(7);
   const Roster roster = roster_of({});
   EXPECT_THAT(*roster.judge(to_record(kCluster, stranger.founder())),
-              HasSubstr("is no operator here"));
+              HasSubstr("is not an operator of this cluster"));
   EXPECT_THAT(*roster.judge(to_record(kCluster, stranger.joined("b", 1))),
-              HasSubstr("who is no operator here"));
+              HasSubstr("who is not an operator of this cluster"));
 }
 
 TEST(Roster, LetsEveryOtherKindOfRecordPass) {
@@ -109,7 +109,7 @@ TEST(Roster, ANodeCannotLeapAheadOfItsOperators) {
   roster.insert(to_record(kCluster, world.self("a", 2)));
   EXPECT_EQ(roster.find(kA)->member.version, 3U);
   EXPECT_THAT(roster.judge(to_record(kCluster, world.self("a", kSelfVersionMax + 1))),
-              testing::Optional(HasSubstr("no version so high")));
+              testing::Optional(HasSubstr("version is too high")));
   EXPECT_EQ(roster.judge(to_record(kCluster, world.by_operator(member("a", RosterState::kActive,
                                                                       kSelfVersionMax + 1)))),
             std::nullopt);

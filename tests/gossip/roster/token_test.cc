@@ -41,8 +41,8 @@ TEST(Token, ComesBackFromItsTextWhateverSpaceIsAroundIt) {
 TEST(Token, ThatIsNoneOrCutOffIsRefusedWithASentence) {
   const std::string text = exposed_text(make_token());
   EXPECT_THAT(fault_of(""), HasSubstr("begins with muster-join-1."));
-  EXPECT_THAT(fault_of("muster-join-1."), HasSubstr("not whole"));
-  EXPECT_THAT(fault_of(text.substr(0, text.size() - 5)), HasSubstr("not whole"));
+  EXPECT_THAT(fault_of("muster-join-1."), HasSubstr("incomplete"));
+  EXPECT_THAT(fault_of(text.substr(0, text.size() - 5)), HasSubstr("incomplete"));
   EXPECT_THAT(fault_of(text + std::string(kTokenTextBytesMax, 'A')), HasSubstr("too long"));
 }
 
@@ -51,7 +51,7 @@ TEST(Token, WithAnOctetThatIsNoLetterIsRefusedEvenWhereLibsodiumReadsOneIntoIt) 
   const std::size_t at = text.find('_');
   ASSERT_NE(at, std::string::npos);
   text[at] = '\xff';
-  EXPECT_THAT(fault_of(text), HasSubstr("not whole"));
+  EXPECT_THAT(fault_of(text), HasSubstr("incomplete"));
 }
 
 TEST(Token, WithAPermitThatNobodySignedIsForged) {

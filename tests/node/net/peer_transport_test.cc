@@ -4,6 +4,9 @@
 #include <gtest/gtest.h>
 #include <netdb.h>
 
+#include <set>
+
+#include "gossip/protocol/seed_dial.h"
 #include "node/net/tcp.h"
 #include "tests/node/net/io_loop.h"
 #include "tests/node/net/raw_client.h"
@@ -144,6 +147,31 @@ TEST_F(PeerTransportTest, SaysWhyADialFailed) {
     EXPECT_EQ(failed.address, address);
     EXPECT_NE(failed.reason, "");
   }
+}
+
+TEST_F(PeerTransportTest, ASeedDialReportsTheAddressThatItReached) {
+  const std::string seed = gossip::seed_dial(b->address());
+  dial(seed);
+  auto first = loop.next<LinkOpened>(), second = loop.next<LinkOpened>();
+  if (first.address.empty()) std::swap(first, second);
+  EXPECT_EQ(first.address, seed);
+  EXPECT_EQ(first.from, b->address());
+}
+
+TEST_F(PeerTransportTest, SeedsBeyondTheConcurrencyLimitWaitAndRepeatsAreSkipped) {
+  const std::string port = b->address().substr(b->address().rfind(':'));
+  std::set<std::string> seeds;
+  for (std::size_t i = 0; i < 2 * PeerTransport::kSeedDialsMax; ++i) {
+    seeds.insert(gossip::seed_dial("127.0.0." + std::to_string(i + 2) + port));  // Not b's host.
+  }
+  loop.on_loop([&] {
+    for (const std::string& seed : seeds) a->dial(seed);
+    for (const std::string& seed : seeds) a->dial(seed);
+  });
+  std::set<std::string> failed;
+  for (std::size_t i = 0; i < seeds.size(); ++i) failed.insert(loop.next<DialFailed>().address);
+  EXPECT_EQ(failed, seeds);
+  static_cast<void>(connect());  // Fails if a repeat produced another event.
 }
 
 TEST_F(PeerTransportTest, DialsNamesToo) {

@@ -28,7 +28,7 @@ TEST(OperatorsOfPeers, RemoveANodeWhoseRemovalWasRefusedAndWhomTheNextPeerDoesNo
   EXPECT_FALSE(report.failure) << report.failure->detail;
   const auto& events = diagram.events();
   EXPECT_TRUE(std::any_of(events.begin(), events.end(), [](const DiagramEvent& event) {
-    return event.node == 4 && event.words.starts_with("an operator removed this node");
+    return event.node == 4 && event.words.starts_with("an operator removed this peer");
   }));
 }
 

@@ -1,10 +1,12 @@
 #include "tests/support/gossip/mesh.h"
 
 #include <algorithm>
+#include <sstream>
 #include <tuple>
 
 #include "crdt/base/check.h"
 #include "crdt/repository/keyspace.h"
+#include "gossip/protocol/seed_dial.h"
 #include "tests/support/seed.h"
 
 namespace test {
@@ -139,7 +141,14 @@ void Mesh::put_tap(const End& dialler, const End& accepter) {
 }
 
 void Mesh::dial(std::size_t from, const std::string& address) {
-  const std::size_t to = std::stoul(address);
+  const std::optional<std::string> seed = gossip::seed_of_dial(address);
+  if (!seed) return connect(from, std::stoul(address), address);
+  ++seed_dials_;
+  std::istringstream indexes(*seed);
+  for (std::string to; std::getline(indexes, to, ',');) connect(from, std::stoul(to), address);
+}
+
+void Mesh::connect(std::size_t from, std::size_t to, const std::string& address) {
   if (to >= nodes_.size() || cuts_.contains(std::minmax(from, to))) {
     run(*nodes_[from], [&] { nodes_[from]->peer->dial_failed(now_, address, "refused"); });
     return;
@@ -150,7 +159,8 @@ void Mesh::dial(std::size_t from, const std::string& address) {
   ends_[there] = here;
   if (tap_) put_tap(here, there);
   run(*nodes_[to], [&] { nodes_[to]->peer->link_opened(now_, there.second, ""); });
-  run(*nodes_[from], [&] { nodes_[from]->peer->link_opened(now_, here.second, address); });
+  const std::string remote = gossip::seed_of_dial(address) ? std::to_string(to) : "";
+  run(*nodes_[from], [&] { nodes_[from]->peer->link_opened(now_, here.second, address, remote); });
 }
 
 // `end` closed its side: what it sent before still arrives nowhere, as after a reset.

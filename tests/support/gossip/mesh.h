@@ -117,6 +117,8 @@ class Mesh {
   crdt::Document document(std::size_t node, const std::string& key);
   std::vector<gossip::PeerStatus> status(std::size_t node);
   const std::vector<std::string>& notices() const { return notices_; }
+  // A seed lists node indexes: "0,2" is a name with two addresses.
+  std::uint64_t seed_dials() const { return seed_dials_; }
   std::uint64_t bytes_sent() const { return bytes_sent_; }
   crdt::Instant now() const { return now_; }
 
@@ -148,6 +150,7 @@ class Mesh {
   void run(Node& node, Body body);
   void perform(Node& node, gossip::Output output);
   void dial(std::size_t from, const std::string& address);
+  void connect(std::size_t from, std::size_t to, const std::string& address);
   void close(const End& end);
   void put_tap(const End& dialler, const End& accepter);
   void carry(const End& from, crdt::Bytes bytes);
@@ -167,6 +170,7 @@ class Mesh {
   crdt::Bytes to_joiner_;                  // and what was sent there.
   std::uint64_t next_request_ = 1;
   std::uint64_t bytes_sent_ = 0;
+  std::uint64_t seed_dials_ = 0;
   std::vector<std::string> notices_;
 };
 
