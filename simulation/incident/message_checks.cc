@@ -150,7 +150,12 @@ class MessageChecker {
     const slack::incident::TaskList list = slack::incident::read_tasks(stored.document);
     for (const slack::incident::Task& task : list.tasks) {
       if (!task.open(slack::incident::StatusSet::standard())) continue;
-      expect(task.text.in_conflict() ? "No change for" : "* " + task.markup(), task.last_changed);
+      // A delayed request can be dated before the task that it edits. It causes no new reminder.
+      const crdt::WallTime edited = task.text.time();  // The epoch for the original text.
+      const bool backdated =
+          edited > crdt::WallTime() && edited < crdt::WallTime(task.core.created);
+      const bool any_text = task.text.in_conflict() || backdated;
+      expect(any_text ? "No change for" : "* " + task.markup(), task.last_changed);
     }
   }
 

@@ -25,6 +25,7 @@ gossip::Member member_in(const json& row, RosterState state) {
 
 constexpr Duration kHeardWithin = 2s;  // Where nothing is in the way.
 constexpr Duration kAnsweredWithin = slack::fake::kAnswerMax + 1s;
+constexpr const char* kNotANeighbor = "the peer that is asked has no link to it";
 
 // The asked peer has all that the log of `row`'s peer holds, as `muster peers remove` wants it.
 bool has_all(const json& row) {
@@ -48,7 +49,11 @@ bool Operators::stands_at(NodeIndex machine, const gossip::PublicKey& node) cons
 
 void Operators::change(std::size_t order, RosterState state) {
   const NodeIndex machine = machine_of(order);
-  const NodeIndex peer = peer_for(order);
+  // As `muster peers remove` advises, the operator looks for a peer that is linked to the machine.
+  const NodeIndex other = states_[order].tries % cluster_.size();
+  const bool looks_around =
+      states_[order].trouble == kNotANeighbor && other != machine && cluster_.belongs(other);
+  const NodeIndex peer = looks_around ? other : peer_for(order);
   if (peer == machine) return again(order, "the peer that is asked cannot speak for itself");
   const bool drains_first = state == RosterState::kRemoved && !states_[order].forced &&
                             plan_.orders[order].kind == OrderKind::kRemove;
@@ -69,6 +74,7 @@ void Operators::change(std::size_t order, RosterState state) {
         return sign(order, peer, row, RosterState::kDraining);
       }
       if (waits && !emptied(machine)) return again(order, "it may still answer requests");
+      if (waits && row["link"] == "relayed") return again(order, kNotANeighbor);
       if (waits && !has_all(row)) return again(order, "it has changes of its own");
       return sign(order, peer, row, state);
     }
