@@ -59,7 +59,7 @@ Result<Bytes> CipherState::decrypt(BytesView associated, BytesView ciphertext) {
   if (crypto_aead_chacha20poly1305_ietf_decrypt(
           out, nullptr, nullptr, crdt::octets(ciphertext), ciphertext.size(),
           crdt::octets(associated), associated.size(), nonce.data(), key_.bytes.data()) != 0) {
-    return Error{"a message failed authentication"};
+    return Error{"a message does not authenticate"};
   }
   ++nonce_;
   return {boost::system::in_place_value, std::move(result)};

@@ -129,7 +129,7 @@ TEST(HostileChannel, RefusesAnotherPrologueAndAnotherPreSharedKey) {
   static_cast<void>(pair.responder.start());
   const Received answer = pair.responder.receive(pair.initiator.start()).value();
   const Bytes third = pair.initiator.receive(answer.to_send).value().to_send;
-  expect_dead(pair.responder, third, "a message failed authentication");
+  expect_dead(pair.responder, third, "a message does not authenticate");
 }
 
 TEST(HostileChannel, RefusesALongHandshakeMessageByItsLengthAlone) {
@@ -162,7 +162,7 @@ TEST(HostileChannel, RefusesGarbageReplayReorderingAndLoss) {
     for (std::size_t i = 0; i + 1 < order.size(); ++i) {
       ASSERT_TRUE(pair.responder.receive(sealed[order[i]]));
     }
-    expect_dead(pair.responder, sealed[order.back()], "a message failed authentication");
+    expect_dead(pair.responder, sealed[order.back()], "a message does not authenticate");
   };
   expect_refused({0, 0});
   expect_refused({0, 1, 0});
@@ -174,7 +174,7 @@ TEST(HostileChannel, RefusesGarbageReplayReorderingAndLoss) {
 TEST(HostileChannel, RefusesItsOwnMessagesReflected) {
   ChannelPair pair;
   pair.establish();
-  expect_dead(pair.initiator, pair.initiator.seal("mine"), "a message failed authentication");
+  expect_dead(pair.initiator, pair.initiator.seal("mine"), "a message does not authenticate");
 }
 
 TEST(HostileChannel, RefusesWhereAnyOctetOfATransportMessageIsFlipped) {
@@ -188,7 +188,7 @@ TEST(HostileChannel, RefusesWhereAnyOctetOfATransportMessageIsFlipped) {
     pair.establish();
     Bytes stream = pair.initiator.seal("a frame");
     stream[at] ^= 0x01;
-    expect_dead(pair.responder, stream, "a message failed authentication");
+    expect_dead(pair.responder, stream, "a message does not authenticate");
   }
 }
 
@@ -225,7 +225,7 @@ TEST(HostileChannel, RefusesPartsThatSayTooLittleAndKindsItDoesNotKnow) {
 TEST(HostileChannel, RefusesAPeerThatRekeyedWithoutSayingSo) {
   HostilePeer peer;
   peer.send->rekey();
-  expect_dead(peer.victim, peer.sealed('\0' + Bytes("x")), "a message failed authentication");
+  expect_dead(peer.victim, peer.sealed('\0' + Bytes("x")), "a message does not authenticate");
 }
 
 }  // namespace

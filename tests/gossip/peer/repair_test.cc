@@ -94,7 +94,7 @@ TEST_F(PeerRepair, WhatExistedOnlyInADamagedRowIsLostAndSaidSo) {
   mesh.heal();
   mesh.pass(6min);
   ASSERT_TRUE(mesh.settle());
-  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("held of t/9 is lost")));
+  EXPECT_THAT(mesh.notices(), Contains(HasSubstr("unreplicated data in t/9 is lost")));
   EXPECT_EQ(mesh.read(0, "k", "t/9/text"), "");
   expect_both_hold_all();
 }

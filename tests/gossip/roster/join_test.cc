@@ -138,7 +138,7 @@ TEST(JudgeJoin, RefusesANameThatIsTakenAndAKeyThatWasRemoved) {
   JoinRequest request = world.request("b");
   request.member.name = "a";
   request = world.signed_request("b", 1, request.member);
-  EXPECT_THAT(world.refusal(request), HasSubstr("called a already"));
+  EXPECT_THAT(world.refusal(request), HasSubstr("named a already exists"));
   ASSERT_TRUE(world.ask(world.request("b")).has_value());
   Member gone = world.request("b").member;
   gone.state = RosterState::kRemoved;
