@@ -11,6 +11,7 @@
 #include "slack/app_manifest.h"
 #include "slack/persona/input/typed_text.h"
 #include "slack/text/ascii.h"
+#include "slack/text/form.h"
 #include "slack/text/utf8.h"
 
 namespace node::cli {
@@ -19,14 +20,6 @@ namespace {
 // From Slack's manifest schema.
 constexpr std::size_t kAppNameCharsMax = 35;
 constexpr std::size_t kSlashCommandCharsMax = 32;
-
-// Normalizes like slack.public_url, because Slack compares the two redirect URLs.
-crdt::Result<std::string> parse_app_url(std::string_view text) {
-  const auto url = parse_base_url(text);
-  if (!url) return url.error();
-  if (!url->secure) return crdt::Error("the URL must use https:// unless the host is loopback");
-  return {boost::system::in_place_value, url->text};
-}
 
 crdt::Result<std::string> parse_app_name(std::string_view text) {
   const std::size_t length = slack::utf8_length(slack::persona::trim_typed(text));
@@ -48,7 +41,11 @@ crdt::Result<std::string> parse_slash_name(std::string_view text) {
   return {boost::system::in_place_value, std::string("/").append(slack::to_lower(text))};
 }
 
-int print_manifest(const slack::AppManifestOptions& options) {
+struct ManifestCommandOptions : slack::AppManifestOptions {
+  bool link = false;
+};
+
+int print_manifest(const ManifestCommandOptions& options) {
   const nlohmann::json manifest = slack::app_manifest(options);
   std::set<std::string> commands;
   for (const nlohmann::json& command : manifest.at("features").at("slash_commands")) {
@@ -56,28 +53,45 @@ int print_manifest(const slack::AppManifestOptions& options) {
     return failed(crdt::Error("another feature already uses " + options.incident_command),
                   kUnusable);
   }
-  std::cout << manifest.dump(2) << "\n";
+  std::cout << (options.link ? create_app_link(options) : manifest.dump(2)) << "\n";
   return kDone;
 }
 
 }  // namespace
 
+crdt::Result<std::string> parse_app_url(std::string_view text) {
+  const auto url = parse_base_url(text);
+  if (!url) return url.error();
+  if (!url->secure) return crdt::Error("the URL must use https:// unless the host is loopback");
+  return {boost::system::in_place_value, url->text};
+}
+
+std::string create_app_link(const slack::AppManifestOptions& options) {
+  std::string link = "https://api.slack.com/apps?new_app=1&";
+  for (const char c : slack::form_encode("manifest_json", slack::app_manifest(options).dump())) {
+    link += c == '+' ? "%20" : std::string(1, c);  // Not every URL decoder reads "+" as a space.
+  }
+  return link;
+}
+
 void add_manifest(CLI::App& app, Action& action) {
-  auto options = std::make_shared<slack::AppManifestOptions>();
-  CLI::App* command = app.add_subcommand("manifest", "print the Slack app manifest as JSON");
+  auto options = std::make_shared<ManifestCommandOptions>();
+  CLI::App* command = app.add_subcommand("manifest", "Print the Slack app manifest as JSON");
   add_parsed_option(*command, "--url", options->public_url, parse_app_url,
-                    "the cluster's public https:// URL, as in slack.public_url");
+                    "The cluster's public https:// URL, as in slack.public_url");
   command->add_flag("--socket-mode", options->socket_mode,
-                    "receive requests over Socket Mode; only OAuth then needs --url");
+                    "Receive requests over Socket Mode; only OAuth then needs --url");
   add_parsed_option(*command, "--name", options->name, parse_app_name,
-                    "the app's name; default: " + options->name);
+                    "The app's name (default: " + options->name + ")");
   add_parsed_option(*command, "--incident-command", options->incident_command, parse_slash_name,
-                    "the slash command for incidents; default: " + options->incident_command);
+                    "The slash command for incidents (default: " + options->incident_command + ")");
   command->add_flag("--token-rotation", options->token_rotation,
-                    "use expiring tokens; needs OAuth");
+                    "Use expiring tokens; needs OAuth");
   command->add_flag("--organization", options->organization,
-                    "allow installation across an Enterprise Grid organization");
-  command->add_flag("--json")->description("no effect: the output is always JSON");
+                    "Allow installation across an Enterprise Grid organization");
+  CLI::Option* link = command->add_flag("--link", options->link,
+                                        "Print a link that creates the app from the manifest");
+  command->add_flag("--json")->description("Print JSON (the default)")->excludes(link);
   command->footer(
       "Paste the output at https://api.slack.com/apps under Create New App, From a manifest.\n"
       "\nExample:\n  muster manifest --url https://muster.example.com\n"

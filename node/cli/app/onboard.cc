@@ -87,29 +87,31 @@ int run_onboard(const OnboardOptions& options) {
 
 void add_onboard(CLI::App& app, Action& action) {
   auto options = std::make_shared<OnboardOptions>();
-  CLI::App* command = app.add_subcommand("onboard", "load users' personas from a file or folder");
-  command->add_option("source", options->source, "users.json, its folder, or - for stdin")
+  CLI::App* command = app.add_subcommand("onboard", "Load users' personas from a file or folder");
+  command
+      ->add_option("source", options->source,
+                   "Path of users.json or its folder, or - for standard input")
       ->required();
   add_team_option(*command, options->team);
   add_admin_options(*command, options->admin);
   command->add_flag("--dry-run", options->dry_run,
-                    "change nothing; without a peer, check only the files");
-  command->add_flag("--no-wait", options->no_wait, "do not wait for pictures given by URL");
+                    "Change nothing; without a peer, check only the files");
+  command->add_flag("--no-wait", options->no_wait, "Do not wait for pictures given by URL");
   command
       ->add_option("--timeout", options->timeout_seconds,
-                   "stop waiting if no URL finishes for this long; default: 2m")
+                   "Stop waiting if no URL finishes for this long (default: 2m)")
       ->transform(
           CLI::AsNumberWithUnit(std::map<std::string, int>{{"s", 1}, {"m", 60}}).description(""))
       ->check(CLI::Range(1, 86'400).description(""))
       ->type_name("DURATION");
-  command->add_flag("--json", options->json, "print the result as JSON");
+  command->add_flag("--json", options->json, "Print the result as JSON");
   command->footer(
       "users.json maps each user's status emoji to a name, a picture or both:\n"
       R"(  {"users": {"U012AB3CD": {":palm_tree:": {"name": "Away", "picture": "beach.png"}}}})"
       "\nA picture is a URL, or a file beside users.json or in a folder named after the user id.\n"
       "Listed pairs are replaced and others are kept. Invalid input changes nothing.\n"
       "\nExamples:\n  muster onboard users.json --dry-run\n"
-      "  muster onboard users.json --team T012AB3CD --config /var/lib/muster/config.json");
+      "  muster onboard users.json --team T012AB3CD");
   command->callback([options, &action] {
     if (!options->dry_run) require_peer(options->admin);
     action = [options] { return run_onboard(*options); };

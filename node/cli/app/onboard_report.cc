@@ -41,7 +41,7 @@ void print_pending_users(const OnboardReport& report) {
   }
   std::cout << (count > kPendingShownMax ? " ... (--json lists all)\n" : "\n");
   if (report.consent_url.empty()) {
-    std::cout << "Users cannot consent until OAuth is configured (slack.client_id).\n";
+    std::cout << "Users cannot consent until OAuth is configured. Run muster setup --personas.\n";
   } else {
     std::cout << "Consent link: " << escape_control(report.consent_url) << "\n";
   }

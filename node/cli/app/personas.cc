@@ -89,7 +89,7 @@ template <class Options>
 Options& bind_persona_command(CLI::App& command, Action& action, int (*perform)(const Options&)) {
   auto options = std::make_shared<Options>();
   add_admin_options(command, options->admin);
-  command.add_flag("--json", options->json, "print the result as JSON");
+  command.add_flag("--json", options->json, "Print the result as JSON");
   command.callback([options, &action, perform] {
     require_peer(options->admin);
     action = [options, perform] { return perform(*options); };
@@ -98,35 +98,36 @@ Options& bind_persona_command(CLI::App& command, Action& action, int (*perform)(
 }
 
 std::string persona_example(const std::string& words) {
-  return "Example:\n  muster personas " + words + " --config /var/lib/muster/config.json";
+  return "Example:\n  muster personas " + words;
 }
 
 void add_personas_list(CLI::App& personas, Action& action) {
-  CLI::App& command = *personas.add_subcommand("list", "show users, their state and their pairs");
+  CLI::App& command = *personas.add_subcommand("list", "Show users, their state and their pairs");
   auto& options = bind_persona_command(command, action, list_personas);
-  add_team_option(command, options.team, "only this workspace");
-  add_parsed_option(command, "--user", options.user, parse_user_option, "only this user");
+  add_team_option(command, options.team, "Only this workspace");
+  add_parsed_option(command, "--user", options.user, parse_user_option, "Only this user");
   command.footer(persona_example("list --team T012AB3CD"));
 }
 
 void add_personas_export(CLI::App& personas, Action& action) {
-  CLI::App& command = *personas.add_subcommand("export", "write a users.json for muster onboard");
+  CLI::App& command = *personas.add_subcommand("export", "Write a users.json for muster onboard");
   auto& options = bind_persona_command(command, action, export_personas);
   add_team_option(command, options.team);
-  CLI::Option* to = command.add_option("--to", options.file, "the file to create; default: stdout");
-  command.add_option("--folder", options.folder, "a new folder for users.json and the pictures")
+  CLI::Option* to = command.add_option(
+      "--to", options.file, "The file to create, or - for standard output (the default)");
+  command.add_option("--folder", options.folder, "A new folder for users.json and the pictures")
       ->excludes(to);
   command.footer("Use --folder to move uploaded pictures to another cluster.\n\n" +
                  persona_example("export --team T012AB3CD --folder personas"));
 }
 
 void add_personas_remove(CLI::App& personas, Action& action) {
-  CLI::App& command = *personas.add_subcommand("remove", "remove one pair, or disconnect a user");
+  CLI::App& command = *personas.add_subcommand("remove", "Remove one pair, or disconnect a user");
   auto& options = bind_persona_command(command, action, remove_persona);
   add_team_option(command, options.team);
-  add_parsed_option(command, "user", options.user, parse_user_option, "the user id")->required();
+  add_parsed_option(command, "user", options.user, parse_user_option, "The user id")->required();
   add_parsed_option(command, "emoji", options.emoji, slack::persona::parse_pair_key,
-                    "remove only this pair");
+                    "Remove only this pair");
   command.footer(
       "Without an emoji, Muster restores the user's profile and deletes their token,\n"
       "pairs and pictures.\n\n" +
@@ -136,7 +137,7 @@ void add_personas_remove(CLI::App& personas, Action& action) {
 }  // namespace
 
 void add_personas(CLI::App& app, Action& action) {
-  CLI::App& personas = *app.add_subcommand("personas", "list, export or remove users' personas");
+  CLI::App& personas = *app.add_subcommand("personas", "List, export or remove users' personas");
   personas.require_subcommand(1);
   personas.footer(persona_example("list"));
   add_personas_list(personas, action);

@@ -8,6 +8,8 @@
 
 #include "crdt/base/check.h"
 
+#include "node/os/named_file.h"
+
 namespace node::cli {
 namespace {
 
@@ -19,8 +21,7 @@ crdt::Error spool_write_error(const std::string& folder, int code) {
 }  // namespace
 
 crdt::Result<Spool> Spool::create() {
-  const char* chosen = std::getenv("TMPDIR");
-  const std::string folder = chosen != nullptr && *chosen != 0 ? chosen : "/var/tmp";
+  const std::string folder = temporary_dir();
   std::string path = folder + "/muster-XXXXXX";
   const int descriptor = ::mkstemp(path.data());
   if (descriptor < 0) return spool_write_error(folder, errno);
