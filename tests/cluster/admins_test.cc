@@ -60,7 +60,7 @@ TEST_F(Admins, ATokenOpensEveryPeerUntilItIsRevokedEverywhere) {
   EXPECT_THAT(as_alice, HasSubstr("\"alice\" has the role reader"));
   EXPECT_THAT(admins(2, {"list"}), HasSubstr("alice  reader  granted  operator"));
   EXPECT_THAT(admins(3, {"revoke", "alice", "--wait", "all", "--timeout", "60s"}),
-              AllOf(HasSubstr("alice is revoked, for ever"), HasSubstr("durable on")));
+              AllOf(HasSubstr("alice is revoked permanently"), HasSubstr("durable on")));
   for (int peer = 1; peer <= 3; ++peer) {
     EXPECT_THAT(look(peer, file, 1), HasSubstr("does not know this token"));
   }
@@ -87,7 +87,7 @@ TEST_F(Admins, WhatCannotBeTriedIsExitCode2AndWaitingForNobodyNamesNobody) {
                          2),
               HasSubstr("--wait takes"));
   EXPECT_THAT(run_muster({"forget", "--channel", "C0NONE", "--yes", "--config", config_of(1)}, 2),
-              HasSubstr("the workspace's id, a slash"));
+              HasSubstr("a workspace id, a slash"));
   EXPECT_THAT(admins(1, {"grant", "no name!"}, 2), HasSubstr("name"));
   EXPECT_THAT(admins(1, {"grant", "dora", "--wait", "5"}, 2), HasSubstr("wait"));
   cluster.send(1, tests::Said{.text = "add x", .channel = "room"});
@@ -103,7 +103,7 @@ TEST(Init, KeepsTheOperatorsKeysOutOfThePeersFolder) {
     EXPECT_THAT(run_muster({"init", "--name", "a", "--cluster", "demo", "--dir", dir,
                             "--operator-dir", dir + inside},
                            2),
-                HasSubstr("lies in the peer's own folder"));
+                HasSubstr("is inside the peer's directory"));
   }
   EXPECT_FALSE(fs::exists(dir));
 }

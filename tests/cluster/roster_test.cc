@@ -151,7 +151,7 @@ TEST(RosterCluster, ABackupOfAnotherClusterOfTheSameNameIsNotRestored) {
   };
   const Ran refused = restore(cluster.dir("a") + "/config.json");
   EXPECT_EQ(refused.code, 1);
-  EXPECT_THAT(refused.output, HasSubstr("is of another cluster that is called"));
+  EXPECT_THAT(refused.output, HasSubstr("is from another cluster named"));
   EXPECT_FALSE(std::filesystem::exists(cluster.dir("a") + "/store/data.mdb"));
   other.kill("a");
   std::filesystem::remove_all(other.dir("a") + "/store");
@@ -165,7 +165,7 @@ TEST(RosterCluster, ALetterThatATokenPromisesGoesToNoOtherPeer) {
   const std::string promised = cluster.peers("a").at("invitations").at(0).at("letter");
   const Ran given = cluster.operate({"peers", "letter", "a", promised});
   EXPECT_EQ(given.code, 1);
-  EXPECT_THAT(given.output, HasSubstr("is promised to whoever joins with the token"));
+  EXPECT_THAT(given.output, HasSubstr("is reserved by the token"));
 }
 
 TEST(RosterCluster, AJoinerGetsWhatOpensSlackBothWays) {
@@ -255,14 +255,15 @@ TEST(RosterCluster, ThePeerThatIsAskedIsNotRemovedWithoutAQuestionNorARemovedOne
   ASSERT_TRUE(cluster.eventually([&] { return cluster.linked("a") == 1; }));
   const Ran asked = cluster.operate({"peers", "remove", "a"});
   EXPECT_EQ(asked.code, 1);
-  EXPECT_THAT(asked.output, AllOf(HasSubstr("the very peer that you ask"), HasSubstr("--force")));
+  EXPECT_THAT(asked.output,
+              AllOf(HasSubstr("the peer that this command is connected to"), HasSubstr("--force")));
   ASSERT_EQ(cluster.operate({"peers", "remove", "b", "--force"}).code, 0);
   const Ran drained = cluster.operate({"peers", "drain", "b"});
   EXPECT_EQ(drained.code, 1);
-  EXPECT_THAT(drained.output, HasSubstr("was removed, for ever"));
+  EXPECT_THAT(drained.output, HasSubstr("was removed permanently"));
   const Ran again = cluster.operate({"peers", "remove", "b"});
   EXPECT_EQ(again.code, 0);
-  EXPECT_THAT(again.output, HasSubstr("was removed before"));
+  EXPECT_THAT(again.output, HasSubstr("was already removed"));
 }
 
 TEST(RosterCluster, APeerThatIsAwayIsRemovedOnlyByForceWhichSaysWhatMayBeLost) {
@@ -275,11 +276,11 @@ TEST(RosterCluster, APeerThatIsAwayIsRemovedOnlyByForceWhichSaysWhatMayBeLost) {
   ASSERT_TRUE(cluster.eventually([&] { return cluster.linked("a") == 0; }));
   const Ran refused = cluster.operate({"peers", "remove", "b"});
   EXPECT_EQ(refused.code, 1);
-  EXPECT_THAT(refused.output, AllOf(HasSubstr("b is away"), HasSubstr("--force")));
+  EXPECT_THAT(refused.output, AllOf(HasSubstr("b is unreachable"), HasSubstr("--force")));
   EXPECT_EQ(cluster.peers("a")["peers"][1]["name"], "b");  // It stays visible.
   const Ran forced = cluster.operate({"peers", "remove", "b", "--force"});
   EXPECT_EQ(forced.code, 0) << forced.output;
-  EXPECT_THAT(forced.output, HasSubstr("may be nowhere else"));
+  EXPECT_THAT(forced.output, HasSubstr("may exist on no other peer"));
   EXPECT_EQ(cluster.peers("a")["peers"][1]["state"], "removed");
 }
 

@@ -45,9 +45,9 @@ crdt::Result<HttpAnswer> send(const AdminsOptions& options, const char* target, 
 }
 
 int unheard(const AdminsOptions& options, const crdt::Error& error) {
-  std::string what = error.message + "; whether " + options.name +
-                     " was granted a token, \"muster admins list\" says";
-  what += options.file.empty() ? ": if so, revoke it" : "; the token is in " + options.file;
+  std::string what = error.message + "; run muster admins list to see whether " + options.name +
+                     " was granted a token";
+  what += options.file.empty() ? ", and revoke it if so" : "; the token is in " + options.file;
   return failed(crdt::Error(what), kFailed);
 }
 
@@ -98,12 +98,12 @@ int revoke(const AdminsOptions& options) {
     return wait_outcome(answer->at("wait"), options.wait);
   }
   const bool again = answer->value("was", "") == "revoked";
-  std::cout << options.name << (again ? " was revoked before" : " is revoked, for ever")
-            << "; a peer that is away takes the token until it hears of it\n";
+  std::cout << options.name << (again ? " was already revoked" : " is revoked permanently")
+            << ". An unreachable peer accepts the token until it reconnects.\n";
   for (const json& name : answer->value("gave", json::array())) {
-    std::cout << "  " << options.name << " had granted a token to "
+    std::cout << "  " << options.name << " granted a token to "
               << escape_control(name.get<std::string>())
-              << ", which still opens every peer: revoke it too, unless you know whose it is\n";
+              << ", which is still valid. Revoke it too unless you trust its holder.\n";
   }
   print_wait(answer->at("wait"), options.wait);
   return wait_outcome(answer->at("wait"), options.wait);
@@ -126,11 +126,11 @@ int list(const AdminsOptions& options) {
     any_void = any_void || text("state") == "void";
   }
   std::cout << (rows.size() > 1 ? draw_rows(rows)
-                                : "nobody was granted anything; each peer takes the tokens in its "
-                                  "data folder\n");
+                                : "No tokens have been granted. Each peer accepts the tokens in "
+                                  "its data directory.\n");
   if (any_void) {
-    std::cout << "void: whoever granted it had been revoked, so it opens nothing; where it is "
-                 "wanted, grant a token under another name\n";
+    std::cout << "A void token is invalid because its grantor had been revoked. To replace it, "
+                 "grant a token under another name.\n";
   }
   return kDone;
 }
@@ -140,7 +140,7 @@ CLI::App* add_one(CLI::App& admins, const char* name, const char* what,
                   int (*run)(const AdminsOptions&)) {
   CLI::App* command = admins.add_subcommand(name, what);
   add_admin_options(*command, options->admin);
-  command->add_flag("--json", options->json, "what the peer answers, as JSON");
+  command->add_flag("--json", options->json, "Print the result as JSON");
   command->callback([options, &action, run] {
     require_peer(options->admin);
     action = [options, run] { return run(*options); };
@@ -151,39 +151,37 @@ CLI::App* add_one(CLI::App& admins, const char* name, const char* what,
 }  // namespace
 
 void add_admins(CLI::App& app, Action& action) {
-  CLI::App* admins = app.add_subcommand("admins", "who may look at, or change, every peer");
+  CLI::App* admins =
+      app.add_subcommand("admins", "Grant, list or revoke cluster-wide access tokens");
   admins->require_subcommand(1);
   admins->footer(
-      "Two tokens lie beside each peer's store and open that peer: operator.token and\n"
-      "reader.token. What is granted here opens every peer, under a name that changes are signed\n"
-      "with, until it is revoked.\n\n"
-      "Example:\n  muster admins grant alice --role operator --config /var/lib/muster/config.json");
+      "The files operator.token and reader.token in a peer's data directory work only on that\n"
+      "peer. A granted token works on every peer until it is revoked, and changes are recorded\n"
+      "under its name.\n\n"
+      "Example:\n  muster admins grant alice --role operator");
   auto granting = std::make_shared<AdminsOptions>();
-  CLI::App* command =
-      add_one(*admins, "grant", "make a token for somebody", granting, action, grant);
-  command->add_option("name", granting->name, "who: a name that nobody had before")->required();
+  CLI::App* command = add_one(*admins, "grant", "Create a token", granting, action, grant);
+  command->add_option("name", granting->name, "A name that has not been used before")->required();
   command
-      ->add_option("--role", granting->role, "reader (the default), responder, alerts or operator")
+      ->add_option("--role", granting->role,
+                   "One of reader (the default), responder, alerts or operator")
       ->check(CLI::IsMember({"reader", "responder", "alerts", "operator"}));
-  command->add_option("--to", granting->file, "a new file for the token; default: it is printed");
+  command->add_option("--to", granting->file,
+                      "Write the token to this new file instead of printing it");
   add_wait_options(*command, granting->wait);
-  command->footer(
-      std::string(wait_help()) +
-      "\nExample:\n  muster admins grant prometheus --to prometheus.token --wait all \\\n"
-      "    --config /var/lib/muster/config.json");
+  command->footer(std::string(wait_help()) +
+                  "\nExample:\n  muster admins grant prometheus --to prometheus.token --wait all");
   auto revoking = std::make_shared<AdminsOptions>();
-  command =
-      add_one(*admins, "revoke", "shut somebody's token out, for ever", revoking, action, revoke);
-  command->add_option("name", revoking->name, "who")->required();
+  command = add_one(*admins, "revoke", "Revoke a token permanently", revoking, action, revoke);
+  command->add_option("name", revoking->name, "Name of the token")->required();
   add_wait_options(*command, revoking->wait);
   command->footer(
-      "A peer that cannot be reached takes the token until it hears of this: --wait all says who "
-      "has\nheard.\n\n" +
-      std::string(wait_help()) +
-      "\nExample:\n  muster admins revoke alice --wait all --config /var/lib/muster/config.json");
+      "An unreachable peer accepts the token until it reconnects. Use --wait all to see which\n"
+      "peers have the revocation.\n\n" +
+      std::string(wait_help()) + "\nExample:\n  muster admins revoke alice --wait all");
   auto listing = std::make_shared<AdminsOptions>();
-  add_one(*admins, "list", "who was granted what", listing, action, list)
-      ->footer("Example:\n  muster admins list --config /var/lib/muster/config.json");
+  add_one(*admins, "list", "List the granted tokens", listing, action, list)
+      ->footer("Example:\n  muster admins list");
 }
 
 }  // namespace node::cli

@@ -11,6 +11,7 @@
 #include "gossip/roster/token.h"
 #include "node/cli/cluster/operator_key.h"
 #include "node/cli/common/admin_client.h"
+#include "node/core/display_text.h"
 #include "node/os/clock.h"
 #include "node/os/entropy.h"
 
@@ -41,20 +42,19 @@ crdt::Result<Json> roster_for(const OperatorKey& key, AdminClient& client) {
   const std::string cluster = roster->at("cluster").get<std::string>();
   if (operators.empty()) {
     return crdt::Error("the cluster " + cluster +
-                       " has no operator, so nobody can join it: its configurations list who "
-                       "belongs to it. Add the node to peers.list of each (muster init prints the "
-                       "line)");
+                       " has no operator, so peers cannot join it; add the new peer to peers.list "
+                       "on every peer (muster init prints the entry)");
   }
   const std::string own = gossip::to_hex(verify_key_of(key.seed));
   if (std::find(operators.begin(), operators.end(), own) == operators.end()) {
-    return crdt::Error("this key is no operator of the cluster " + cluster);
+    return crdt::Error("this key is not an operator key of the cluster " + cluster);
   }
   for (const Json& hex : operators) {
     const auto named = gossip::verify_key_from_hex(hex.get<std::string>());
     if (named && key.operators.contains(*named)) continue;
-    return crdt::Error("the peer names an operator that this key's file does not know, " +
+    return crdt::Error("the peer trusts an operator key that your key file does not list, " +
                        hex.get<std::string>().substr(0, 16) +
-                       ": its membership file was changed, or somebody else answers");
+                       "; its membership file was changed, or this is the wrong peer");
   }
   return roster;
 }
@@ -91,7 +91,7 @@ crdt::Result<void> complete(gossip::Token& token, const Json& given) {
 
 crdt::Result<gossip::Token> make_token(const InviteOptions& options, const OperatorKey& key,
                                        AdminClient& client) {
-  crdt::Error refusal("the peer gave every free letter away meanwhile; try again");
+  crdt::Error refusal("concurrent invitations took the free letters; try again");
   for (int attempt = 0; attempt < kAttempts; ++attempt) {
     const auto roster = roster_for(key, client);
     if (!roster) return roster.error();
@@ -121,15 +121,14 @@ crdt::Result<gossip::TokenId> id_of(const std::string& text, const Json& roster)
     const std::string id = invitation.at("token").get<std::string>();
     if (text.size() < kIdCharsMin || !id.starts_with(text)) continue;
     if (!found.empty())
-      return crdt::Error("several tokens begin with " + text + "; give more of it");
+      return crdt::Error("several tokens begin with " + text + "; give more of the id");
     found = id;
   }
   gossip::TokenId id;
   const crdt::Bytes octets = crdt::from_hex(found);
   if (octets.size() != id.size()) {
     return crdt::Error(
-        "that is no token that can still be used; muster peers list shows the ids of those that "
-        "can, and a whole token will do, too");
+        "no unused token has this id; give the whole token, or an id from muster peers list");
   }
   std::copy(octets.begin(), octets.end(), id.begin());
   return id;
@@ -148,12 +147,12 @@ crdt::Result<void> withdraw(const InviteOptions& options, const OperatorKey& key
   if (!taken) return taken.error();
   for (const Json& name : taken->at("used_by")) {
     return crdt::Error(name.get<std::string>() +
-                       " has joined with this token already; muster peers remove ends that");
+                       " has already joined with this token; use muster peers remove");
   }
   if (options.json) {
     std::cout << Json{{"withdrawn", crdt::to_hex(gossip::view_of(*id))}}.dump(2) << "\n";
   } else {
-    std::cout << "the token " << gossip::short_id(*id) << " lets nobody in any more\n";
+    std::cout << "Withdrew the token " << gossip::short_id(*id) << ".\n";
   }
   return {};
 }
@@ -179,12 +178,12 @@ int invite(const InviteOptions& options) {
     return kDone;
   }
   std::cout << gossip::exposed_text(*token) << "\n";
-  std::cerr << "one node may join " << token->cluster << " with this token, within "
-            << options.hours << " h, as " << token->permit.letter
-            << " in task numbers; keep it as you keep a password. On the new machine:\n"
-            << "  muster join - --dir /var/lib/muster     (then paste it)\n"
-            << "To take it back: muster invite --withdraw " << gossip::short_id(token->permit.id)
-            << " ...\n";
+  std::cerr << "This token lets one peer join " << token->cluster << " within "
+            << plural(options.hours, "hour") << ", with the task-number suffix "
+            << token->permit.letter << ".\n"
+            << "Keep it secret. On the new machine, run sudo muster join and paste it.\n"
+            << "To withdraw it: muster invite --withdraw " << gossip::short_id(token->permit.id)
+            << "\n";
   return kDone;
 }
 
@@ -192,27 +191,25 @@ int invite(const InviteOptions& options) {
 
 void add_invite(CLI::App& app, Action& action) {
   auto options = std::make_shared<InviteOptions>();
-  CLI::App* command =
-      app.add_subcommand("invite", "print a token with which one new node may join, once");
+  CLI::App* command = app.add_subcommand("invite", "Print a token that lets one new peer join");
   add_admin_options(*command, options->peer);
   add_operator_option(*command, options->operator_key);
   command
       ->add_option("--letter", options->letter,
-                   "the node's letter in task numbers; default: one that nobody has")
+                   "Task-number suffix of the new peer (default: an unused letter)")
       ->check([](const std::string& letter) {
         const bool one = letter.size() == 1 && letter[0] >= 'a' && letter[0] <= 'z';
-        return one ? std::string() : "it takes one letter, a to z";
+        return one ? std::string() : "expected one letter, a to z";
       });
   command->add_option("--withdraw", options->withdraw,
-                      "instead: let nobody in with this token any more (all of it, or its id)");
-  command->add_option("--hours", options->hours, "until the token expires; default 24")
+                      "Withdraw this token, given in full or by its id");
+  command->add_option("--hours", options->hours, "Hours until the token expires (default: 24)")
       ->check(CLI::Range(std::uint64_t{1}, kHoursMax));
-  command->add_flag("--json", options->json, "the token and whose it will be, as JSON");
+  command->add_flag("--json", options->json, "Print the token and its details as JSON");
   command->footer(
-      "Invite as many as you like at once: each token promises another letter. muster peers list\n"
-      "shows those that can still be used.\n\n"
-      "Example:\n  muster invite --config /var/lib/muster/config.json \\\n"
-      "    --operator-key ~/muster-operator/operator.key");
+      "Each token reserves a different suffix. muster peers list shows the unused tokens.\n"
+      "The peer must be running.\n\n"
+      "Example:\n  sudo muster invite");
   command->callback([options, &action] {
     require_peer(options->peer);
     action = [options] { return invite(*options); };

@@ -7,14 +7,19 @@
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
-#include <sstream>
 #include <string>
+#include <vector>
 
 #include "gossip/roster/join_refusal.h"
 #include "node/cli/cluster/join_folder.h"
+#include "node/cli/cluster/peer_options.h"
+#include "node/cli/cluster/prompt.h"
 #include "node/cli/diagnose/doctor_probe.h"
+#include "node/config/member_secrets.h"
 #include "node/net/host_port.h"
 #include "node/os/entropy.h"
+#include "node/os/log.h"
+#include "node/os/named_file.h"
 
 namespace node::cli {
 namespace {
@@ -22,7 +27,7 @@ namespace {
 constexpr std::chrono::seconds kSponsorWaits{5};  // The sponsor gives up after as long.
 
 struct JoinOptions {
-  std::string token;
+  std::string token = "-";
   std::string dir;
   std::string name;
   std::string address;
@@ -53,9 +58,11 @@ crdt::Result<gossip::JoinAnswer> ask(const gossip::Token& token, const gossip::S
     if (stream.peek() == std::char_traits<char>::eof()) {
       if (joiner.asked()) folder.keep();
       const bool closed = stream.error() == boost::asio::error::eof;
-      return unreachable(sponsor, closed ? "it closed the link: it may be of another cluster, or "
-                                           "the token is not for this cluster any more"
-                                         : stream.error().message());
+      return unreachable(
+          sponsor,
+          closed
+              ? "it closed the connection; the token may be for another cluster, or no longer valid"
+              : stream.error().message());
     }
     const auto size = stream.readsome(piece.data(), piece.size());
     const auto next = joiner.receive({piece.data(), static_cast<std::size_t>(size)});
@@ -77,36 +84,50 @@ crdt::Result<gossip::JoinAnswer> ask_all(const gossip::Token& token,
     failures += answer ? sponsor.address + ": " + answer->refusal : answer.error().message;
   }
   return crdt::Error(failures +
-                     ". The token is still good: try again when a peer that it names "
-                     "can be reached, or ask for a new one");
+                     ". The token is still valid: try again when one of these peers is reachable, "
+                     "or create a new one");
 }
 
 crdt::Result<gossip::Token> read_join_token(const std::string& text) {
   if (text != "-") return gossip::token_from_text(text);
-  std::string line;
-  std::getline(std::cin, line);
-  return gossip::token_from_text(line);
+  const auto line =
+      can_prompt() ? prompt_secret("Paste the token from muster invite") : read_first_line("-");
+  if (!line) return line.error();
+  if (line->empty()) return crdt::Error("no token was given; create one with muster invite");
+  return gossip::token_from_text(*line);
 }
 
-// What the folder is to hold of the answer.
-void take(gossip::JoinAnswer answer, NodeFiles& files) {
+// Moves the sponsor's answer into `files`. Returns the keys that the operator must copy by hand.
+std::vector<std::string> take(gossip::JoinAnswer answer, NodeFiles& files) {
   Membership membership;
   membership.operators.insert(answer.operators.begin(), answer.operators.end());
   membership.entries = std::move(answer.entries);
   files.membership = std::move(membership);
   files.cluster_secret = answer.cluster_secret;
-  // One per line, as node/config/peers_section.cc writes them.
-  std::istringstream lines(answer.secrets);
-  for (std::string* secret : {&files.signing_secret, &files.bot_token, &files.app_token}) {
-    std::getline(lines, *secret);
-  }
+  const MemberSecrets secrets = parse_member_secrets(answer.secrets);
+  files.signing_secret = secrets.signing_secret;
+  files.bot_token = secrets.bot_token;
+  files.app_token = secrets.app_token;
+  files.client_secret = secrets.client_secret;
+  files.slack_settings = secrets.slack_settings;
   files.socket_mode = !files.app_token.empty();
+  if (secrets.has_settings) return secrets.not_copied;
+  return {"slack.api_url",
+          "slack.proxy",
+          "slack.workspaces",
+          "slack.client_id",
+          "slack.client_secret_file",
+          "slack.public_url",
+          "webhooks",
+          "s3"};
 }
 
 // What the options say.
 crdt::Result<NodeFiles> files_of(const JoinOptions& options, const gossip::Token& token) {
   NodeFiles files;
-  files.dir = options.dir;
+  const auto dir = peer_dir_or_default(options.dir);
+  if (!dir) return dir.error();
+  files.dir = *dir;
   files.name = options.name.empty() ? default_name() : options.name;
   files.cluster = token.cluster;
   files.letter = token.permit.letter;
@@ -119,24 +140,39 @@ crdt::Result<NodeFiles> files_of(const JoinOptions& options, const gossip::Token
   return files;
 }
 
-void print_json(const NodeFiles& files) {
+void print_json(const NodeFiles& files, const std::vector<std::string>& not_copied) {
   const nlohmann::json joined{{"name", files.name},
                               {"cluster", files.cluster},
                               {"letter", std::string(1, files.letter)},
                               {"address", files.address},
                               {"public_key", gossip::to_hex(gossip::public_key_of(files.identity))},
-                              {"config", files.dir + "/config.json"}};
+                              {"config", files.dir + "/config.json"},
+                              {"not_copied", not_copied}};
   std::cout << joined.dump(2) << "\n";
 }
 
-crdt::Result<void> join(const gossip::Token& token, NodeFiles& files, JoinFolder& folder) {
+void print_joined(const NodeFiles& files, const std::vector<std::string>& not_copied) {
+  std::cout << files.name << " has joined the cluster " << files.cluster << " at " << files.address
+            << ".\nIt received the Slack app's secrets"
+            << (files.client_secret.empty() ? "" : " and OAuth settings") << ".\n";
+  if (!not_copied.empty()) {
+    std::cout << "\nIf another peer's config.json has these keys, copy them and their files:\n";
+    for (const std::string& key : not_copied) std::cout << "  " << escape_control(key) << "\n";
+  }
+  std::cout << "\nStart the peer:\n  " << start_command(files.dir) << "\n";
+}
+
+// Returns the result of take().
+crdt::Result<std::vector<std::string>> join(const gossip::Token& token, NodeFiles& files,
+                                            JoinFolder& folder) {
   const auto request = request_to_join(token, files.identity, files.name, files.address);
   auto answer = ask_all(token, files.identity, request, folder);
   if (!answer) return answer.error();
   if (const auto fault = fault_of(token, *answer)) return *fault;
   folder.keep();
-  take(std::move(*answer), files);
-  return folder.finish(files);
+  auto not_copied = take(std::move(*answer), files);
+  if (const auto finished = folder.finish(files); !finished) return finished.error();
+  return not_copied;
 }
 
 int run(const JoinOptions& options) {
@@ -144,17 +180,17 @@ int run(const JoinOptions& options) {
   if (!token) return failed(token.error(), kUnusable);
   auto files = files_of(options, *token);
   if (!files) return failed(files.error(), kUnusable);
-  JoinFolder folder(options.dir);
+  JoinFolder folder(files->dir);
   const auto identity = folder.open();
   if (!identity) return failed(identity.error(), kUnusable);
   files->identity = *identity;
-  if (const auto joined = join(*token, *files, folder); !joined) return failed(joined.error());
+  const auto not_copied = join(*token, *files, folder);
+  if (!not_copied) return failed(not_copied.error());
   if (options.json) {
-    print_json(*files);
+    print_json(*files, *not_copied);
     return kDone;
   }
-  std::cout << files->name << " is a member of " << files->cluster << ", at " << files->address
-            << "\n\nnext:\n  " << start_command(files->dir) << "\n";
+  print_joined(*files, *not_copied);
   warn_of_address(files->address);
   return kDone;
 }
@@ -163,25 +199,18 @@ int run(const JoinOptions& options) {
 
 void add_join(CLI::App& app, Action& action) {
   auto options = std::make_shared<JoinOptions>();
-  CLI::App* command =
-      app.add_subcommand("join", "make this machine a member of a cluster, with a token");
-  command->add_option("TOKEN", options->token, "from muster invite; - reads it from stdin")
-      ->required();
-  command->add_option("--dir", options->dir, "where the node's files go; never overwrites any")
-      ->required();
-  command->add_option("--name", options->name, "what operators call it; default: this host's name");
-  command->add_option("--address", options->address,
-                      "where other nodes reach it; default: this host's name and the port");
-  command->add_option("--listen", options->listens.peers, "for peers; default 0.0.0.0:7100");
-  command->add_option("--slack-listen", options->listens.slack, "default 127.0.0.1:8080");
-  command->add_option("--admin-listen", options->listens.admin, "default 127.0.0.1:8081");
-  command->add_flag("--json", options->json, "what the node is now, as JSON");
+  CLI::App* command = app.add_subcommand("join", "Create a peer that joins an existing cluster");
+  command->add_option("TOKEN", options->token,
+                      "Token from muster invite (default: ask, or read standard input)");
+  add_dir_option(*command, options->dir);
+  command->add_option("--name", options->name, "Name of the peer (default: the host name)");
+  add_address_options(*command, options->address, options->listens);
+  command->add_flag("--json", options->json, "Print the result as JSON");
   command->footer(
-      "What it makes: the node's own keys and configuration, and what its sponsor gives it: the\n"
-      "roster, the cluster's secret and Slack's signing secret. If it is interrupted, run it\n"
-      "again: the folder's key stays the one that the token is for. What is refused leaves\n"
-      "nothing behind.\n\n"
-      "Example:\n  muster join muster-join-1.AbC... --dir /var/lib/muster");
+      "The new peer receives the roster, the cluster secret, and the Slack app's secrets and\n"
+      "settings. No file is overwritten. If the command is interrupted, run it again.\n\n"
+      "Examples:\n  sudo muster join\n"
+      "  muster invite | muster join --name b --dir ~/muster/b --port-offset 10");
   command->callback([options, &action] { action = [options] { return run(*options); }; });
 }
 

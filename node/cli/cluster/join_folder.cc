@@ -26,6 +26,7 @@ void JoinFolder::remove(const char* name) const {
 crdt::Result<gossip::PrivateKey> JoinFolder::open() {
   made_dir_ = !is_there(dir_);
   if (const auto entered = enter_dir(dir_); !entered) return entered.error();
+  if (const auto writable = require_writable(dir_); !writable) return writable.error();
   const bool begun = is_there(path(kMark)) && !is_there(path("config.json"));
   if (!begun) {
     if (const auto free = refuse_existing(dir_); !free) return free.error();
@@ -34,7 +35,7 @@ crdt::Result<gossip::PrivateKey> JoinFolder::open() {
   opened_ = true;
   if (!begun) {
     const auto marked =
-        write_new_file(path(kMark), "muster join began here; run it again to go on\n");
+        write_new_file(path(kMark), "muster join was interrupted; run it again to continue\n");
     if (!marked) return marked.error();
     made_mark_ = true;
   }

@@ -16,9 +16,9 @@ crdt::Result<gossip::Member> read_member_proof(const nlohmann::json& entries,
     if (record && gossip::Roster::concerns(*record)) proven.insert(*record);
   }
   if (proven.find(key) == nullptr) {
-    return crdt::Error(
-        "the peer does not prove that an operator known to this key let " + short_key(key) +
-        " in, so nothing was signed. If this key is the cluster's, ask another peer");
+    return crdt::Error("the peer has no proof that an operator known to this key admitted " +
+                       short_key(key) +
+                       ", so nothing was signed; check the operator key, or ask another peer");
   }
   return proven.successor(key);
 }

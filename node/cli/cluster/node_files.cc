@@ -1,14 +1,18 @@
 #include "node/cli/cluster/node_files.h"
 
+#include <fcntl.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
+#include <cstring>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 #include <utility>
 #include <vector>
 
+#include "node/cli/common/default_config.h"
 #include "node/config/config.h"
 #include "node/core/replica_name.h"
 #include "node/net/host_port.h"
@@ -31,6 +35,8 @@ std::string config_text(const NodeFiles& files) {
   }
   if (files.socket_mode) config["slack"]["app_token_file"] = "app-token";
   config["slack"]["bot_token_file"] = "bot-token";
+  for (const auto& [key, value] : files.slack_settings.items()) config["slack"][key] = value;
+  if (!files.client_secret.empty()) config["slack"]["client_secret_file"] = "client-secret";
   config["admin"] = {{"listen", files.listens.admin}};
   config["peers"] = {{"listen", files.listens.peers},
                      {"cluster", files.cluster},
@@ -58,7 +64,8 @@ std::string host_name() {
 crdt::Result<void> check_names(const std::string& name, const std::string& cluster,
                                const Listens& listens) {
   if (!is_name(name) || !is_name(cluster)) {
-    return crdt::Error("names are up to 64 letters, digits, dots, dashes and underscores");
+    return crdt::Error(
+        "a peer or cluster name must have 1 to 64 letters, digits, dots, dashes or underscores");
   }
   std::vector<HostPort> taken;
   for (const auto* address : {&listens.peers, &listens.slack, &listens.admin}) {
@@ -66,8 +73,8 @@ crdt::Result<void> check_names(const std::string& name, const std::string& clust
     if (!parsed) return parsed.error();
     if (std::any_of(taken.begin(), taken.end(),
                     [&](const HostPort& other) { return collide(other, *parsed); })) {
-      return crdt::Error("peers, Slack and admins cannot be listened for at one port, " +
-                         std::to_string(parsed->port) + ": choose others");
+      return crdt::Error("the peer, Slack and admin listeners cannot share port " +
+                         std::to_string(parsed->port) + "; choose different ports");
     }
     taken.push_back(*parsed);
   }
@@ -98,10 +105,24 @@ char default_letter(const std::string& name) {
   return last >= 'a' && last <= 'z' ? last : 'a';
 }
 
+std::string config_argument(const std::string& dir) {
+  const auto normal = [](const std::string& path) {
+    return std::filesystem::absolute(path).lexically_normal();
+  };
+  const std::string config = dir + "/config.json";
+  return normal(config) == normal(default_config_path()) ? "" : " --config " + config;
+}
+
 std::string start_command(const std::string& dir) {
   const auto path = std::filesystem::absolute(dir + "/").lexically_normal();
   if (path == "/var/lib/muster/") return "sudo systemctl enable --now muster";
-  return "muster serve --config " + dir + "/config.json";
+  return "muster serve" + config_argument(dir);
+}
+
+crdt::Result<void> require_writable(const std::string& dir) {
+  if (::faccessat(AT_FDCWD, dir.c_str(), W_OK | X_OK, AT_EACCESS) == 0) return {};
+  return crdt::Error("cannot write to " + dir + ": " + std::strerror(errno) +
+                     "; use sudo, or choose another --dir");
 }
 
 crdt::Result<void> refuse_existing(const std::string& dir) {
@@ -109,7 +130,7 @@ crdt::Result<void> refuse_existing(const std::string& dir) {
     std::error_code ignored;
     const std::string path = dir + "/" + name;
     if (std::filesystem::exists(path, ignored)) {
-      return crdt::Error(path + " is there already; it stays as it is. Choose another --dir");
+      return crdt::Error(path + " already exists; choose another --dir");
     }
   }
   return {};
@@ -122,7 +143,7 @@ crdt::Result<gossip::PrivateKey> identity_in(const std::string& dir) {
     const auto file = read_text_file(path);
     if (!file) return file.error();
     const auto key = gossip::private_key_from_hex(file->text.substr(0, 2 * gossip::kKeyBytes));
-    if (!key) return crdt::Error(path + " holds no key: " + key.error().message);
+    if (!key) return crdt::Error(path + " does not contain a key: " + key.error().message);
     return *key;
   }
   crdt::Rng rng(seed_from_system());
@@ -141,7 +162,8 @@ crdt::Result<void> write_files(const NodeFiles& files) {
   }
   for (const auto& [name, secret] :
        {std::pair("signing-secret", &files.signing_secret),
-        std::pair("bot-token", &files.bot_token), std::pair("app-token", &files.app_token)}) {
+        std::pair("bot-token", &files.bot_token), std::pair("app-token", &files.app_token),
+        std::pair("client-secret", &files.client_secret)}) {
     std::error_code ignored;
     const bool there = std::filesystem::exists(files.dir + "/" + name, ignored);
     if (secret->empty() || there) continue;  // Whoever put one there before knows why.

@@ -1,11 +1,11 @@
-// NodeFiles: the folder of a new node, as `muster init` and `muster join` write it.
+// The directory of a new peer, as `muster setup`, `muster init` and `muster join` write it.
 //
-// Shape    config.json, identity.key; of a cluster with operators also membership, cluster-secret
-//          and, where they are known, signing-secret, bot-token and app-token. Secrets have
-//          mode 0600.
-// Errors   nothing that is there is ever replaced.
+// It holds config.json and identity.key. A cluster with an operator adds membership and
+// cluster-secret. Slack's secrets are written if they are known. All files have mode 0600, and no
+// existing file is replaced.
 #pragma once
 
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
 
@@ -31,9 +31,12 @@ struct NodeFiles {
   gossip::PrivateKey identity;
   std::optional<Membership> membership;
   gossip::PreSharedKey cluster_secret;  // Where there is a membership.
-  std::string signing_secret;           // Empty: whoever sets the node up puts it there.
-  std::string bot_token;                // The same.
-  std::string app_token;                // The same.
+  // Slack's secrets. An empty one is not written.
+  std::string signing_secret;
+  std::string bot_token;
+  std::string app_token;
+  std::string client_secret;
+  nlohmann::json slack_settings = nlohmann::json::object();  // More keys for the `slack` section.
   bool socket_mode = false;
 };
 
@@ -48,8 +51,14 @@ struct NodeFiles {
 // The letter of `name` in task numbers: the one its number or its last letter stands for.
 [[nodiscard]] char default_letter(const std::string& name);
 
-// What starts the node in `dir`: the service, where it is that of the Debian package.
+// Returns " --config DIR/config.json", or nothing if that is the default configuration.
+[[nodiscard]] std::string config_argument(const std::string& dir);
+
+// The command that starts the peer in `dir`. For the package's directory, it starts the service.
 [[nodiscard]] std::string start_command(const std::string& dir);
+
+// Fails if the effective user cannot create files in `dir`.
+[[nodiscard]] crdt::Result<void> require_writable(const std::string& dir);
 
 // An Error where the folder holds a configuration already.
 [[nodiscard]] crdt::Result<void> refuse_existing(const std::string& dir);

@@ -1,6 +1,7 @@
 #include "node/cli/cluster/operator_key.h"
 
 #include <CLI/CLI.hpp>
+#include <cstdlib>
 #include <filesystem>
 #include <sstream>
 
@@ -26,9 +27,7 @@ crdt::Result<OperatorKeys> make_operator_keys(const std::string& dir) {
   for (const std::string& path : {daily, recovery}) {
     std::error_code ignored;
     if (std::filesystem::exists(path, ignored)) {
-      return crdt::Error(path +
-                         " is there already; it stays as it is. Choose another "
-                         "--operator-dir");
+      return crdt::Error(path + " already exists; choose another --operator-dir");
     }
   }
   crdt::Rng rng(seed_from_system());
@@ -40,7 +39,28 @@ crdt::Result<OperatorKeys> make_operator_keys(const std::string& dir) {
   return keys;
 }
 
+std::string default_operator_dir() {
+  const char* home = std::getenv("HOME");
+  if (home == nullptr || *home == '\0') return "";
+  return (std::filesystem::path(home) / "muster-operator").string();
+}
+
+std::string default_operator_key() {
+  const char* variable = std::getenv("MUSTER_OPERATOR_KEY");
+  if (variable != nullptr && *variable != '\0') return variable;
+  const std::string dir = default_operator_dir();
+  return dir.empty() ? "" : dir + "/operator.key";
+}
+
 crdt::Result<OperatorKey> read_operator_key(const std::string& file) {
+  if (file.empty()) {
+    const std::string implied = default_operator_key();
+    if (implied.empty()) return crdt::Error("HOME is not set; name the key with --operator-key");
+    auto key = read_operator_key(implied);
+    if (key) return key;
+    return crdt::Error(key.error().message + "; run this as the user who created the cluster, " +
+                       "or name the key with --operator-key");
+  }
   const auto text = read_first_line(file);
   if (!text) return text.error();
   std::istringstream words(*text);
@@ -48,22 +68,21 @@ crdt::Result<OperatorKey> read_operator_key(const std::string& file) {
   words >> word;
   const auto seed = gossip::signing_seed_from_hex(word);
   if (!seed) {
-    return crdt::Error(file + " holds no operator key; muster init --operator-dir makes one");
+    return crdt::Error(file + " does not contain an operator key");
   }
   OperatorKey key{*seed, {verify_key_of(*seed)}};
   while (words >> word) {
     const auto other = gossip::verify_key_from_hex(word);
-    if (!other) return crdt::Error(file + " is damaged behind its first key");
+    if (!other) return crdt::Error(file + " is corrupt after its first key");
     key.operators.insert(*other);
   }
   return {boost::system::in_place_value, std::move(key)};
 }
 
 void add_operator_option(CLI::App& command, std::string& file) {
-  command
-      .add_option("--operator-key", file,
-                  "the operator's key; muster init --operator-dir makes it, and it stays here")
-      ->required();
+  command.add_option(
+      "--operator-key", file,
+      "Operator key (default: MUSTER_OPERATOR_KEY, or ~/muster-operator/operator.key)");
 }
 
 }  // namespace node::cli

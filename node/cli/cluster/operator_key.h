@@ -27,9 +27,16 @@ struct OperatorKey {
   std::set<gossip::VerifyKey> operators;  // Whose signatures count: its own and the other's.
 };
 
+// Returns ~/muster-operator, or an empty string if HOME is not set.
+[[nodiscard]] std::string default_operator_dir();
+
+// Returns MUSTER_OPERATOR_KEY, or else operator.key in the default directory. May be empty.
+[[nodiscard]] std::string default_operator_key();
+
+// An empty `file` selects default_operator_key().
 [[nodiscard]] crdt::Result<OperatorKey> read_operator_key(const std::string& file);
 
-// --operator-key, required.
+// Adds an optional --operator-key.
 void add_operator_option(CLI::App& command, std::string& file);
 
 }  // namespace node::cli

@@ -45,7 +45,7 @@ std::string link_text(const Json& peer) {
   if (!peer["link"].is_string()) return "-";
   const std::string link = said(peer, "link");
   const std::uint64_t lag = peer["lag"].is_number() ? peer["lag"].get<std::uint64_t>() : 0;
-  return link != "linked" || lag == 0 ? link : link + ", lacks " + plural(lag, "change");
+  return link != "linked" || lag == 0 ? link : link + ", " + plural(lag, "change") + " behind";
 }
 
 int list(const PeersOptions& options) {
@@ -64,23 +64,24 @@ int list(const PeersOptions& options) {
     rows.push_back({name, said(peer, "state"), said(peer, "letter", "-"), said(peer, "address"),
                     said(peer, "key").substr(0, 16), link_text(peer)});
     for (const Json& flag : peer.value("flags", Json::array())) {
-      remarks += "  look at " + name + " (" + said(peer, "key").substr(0, 16) +
+      remarks += "  Warning for " + name + " (" + said(peer, "key").substr(0, 16) +
                  "): " + escape_control(flag.get<std::string>()) + "\n";
     }
   }
   if (roster->at("operators").empty()) {
     remarks += "  " + said(*roster, "name") +
-               " answers. This cluster has no operator: the others are those that peers.list of "
-               "its configuration names\n";
+               " answered. This cluster has no operator, so its peers come from peers.list.\n";
   }
   for (const Json& name : roster->at("waiting")) {
-    remarks += "  " + escape_control(name.get<std::string>()) +
-               " joined through a peer that is not known here yet; it is not linked until then\n";
+    remarks +=
+        "  " + escape_control(name.get<std::string>()) +
+        " joined through a peer that is not known here yet, and cannot connect until it is.\n";
   }
   for (const Json& invitation : roster->value("invitations", Json::array())) {
-    remarks += "  token " + said(invitation, "token").substr(0, 16) +
-               " can still be used, for the letter " + said(invitation, "letter") + ", for " +
-               left_text(invitation.value("expires_in_s", std::uint64_t{0})) + "\n";
+    remarks += "  Token " + said(invitation, "token").substr(0, 16) +
+               " is unused. It reserves the letter " + said(invitation, "letter") +
+               " and expires in " + left_text(invitation.value("expires_in_s", std::uint64_t{0})) +
+               "\n";
   }
   std::cout << "cluster " << said(*roster, "cluster") << "\n"
             << draw_rows(rows) << (remarks.empty() ? "" : "\n" + remarks);
@@ -101,20 +102,18 @@ crdt::Result<Json> find(const Json& peers, const std::string& name) {
       continue;
     }
     if (!found.is_null()) {
-      return crdt::Error("several peers are called " + name +
-                         "; name the one you mean by its key, as muster peers list shows it");
+      return crdt::Error("several peers are named " + name +
+                         "; use the key from muster peers list instead");
     }
     found = peer;
   }
   if (found.is_null()) {
-    return crdt::Error("no peer is called " + name +
-                       ", nor is that the beginning of a key, of 8 digits or more; muster peers "
-                       "list shows who there is");
+    return crdt::Error("no peer has the name or key prefix " + name +
+                       "; see muster peers list. A key prefix needs at least 8 digits");
   }
   if (!found.contains("signing_key")) {
-    return crdt::Error(name +
-                       " is only in the configurations: take its line out of each, and "
-                       "restart");
+    return crdt::Error(
+        name + " is not in the roster; remove it from peers.list on every peer, and restart them");
   }
   return {boost::system::in_place_value, std::move(found)};
 }
@@ -124,13 +123,13 @@ crdt::Result<gossip::Member> member_of(const Json& peer, const std::string& clus
                                        const OperatorKey& key, AdminClient& client) {
   const std::string name = peer.value("name", "");
   const auto node = gossip::public_key_from_hex(peer.value("key", ""));
-  if (!node) return crdt::Error("the peer's answer holds no key of " + name);
+  if (!node) return crdt::Error("the peer's response has no key for " + name);
   const auto signed_of_it = client.ask("GET", "/peers/" + to_hex(*node));
   if (!signed_of_it) return signed_of_it.error();
   auto member = read_member_proof(signed_of_it->at("entries"), cluster, key.operators, *node);
   if (member && member->name != name) {
-    return crdt::Error("the peer's answer is wrong: " + short_key(*node) + " is the key of " +
-                       member->name + ", not of " + name);
+    return crdt::Error("the peer's response is inconsistent: " + short_key(*node) +
+                       " is the key of " + member->name + ", not of " + name);
   }
   return member;
 }
@@ -142,30 +141,31 @@ std::string may_be_lost(const Json& peer) {
   const auto head = peer["head"].is_number() ? peer["head"].get<std::uint64_t>() : 0;
   if (peer["link"] == "linked") {
     if (covered >= head) return "";
-    return "the last " + plural(head - covered, "change") + " in the log of " + name +
-           " may not have come here yet";
+    return "the last " + plural(head - covered, "change") + " from " + name +
+           " may not have reached this peer yet";
   }
   if (peer["link"] == "relayed") {
-    return name + " is not linked with the peer that you ask, and its last changes may still be " +
-           "on their way: ask " + name + " itself, or one that muster peers list shows as linked";
+    return name +
+           " is not directly linked to this peer, and its last changes may still be in transit; "
+           "run this command on a peer that is linked to it";
   }
-  std::string text = name + " is away: what it took after change " + std::to_string(covered) +
-                     " of its log may be nowhere else";
+  std::string text = name + " is unreachable, and its changes after log position " +
+                     std::to_string(covered) + " may exist on no other peer";
   if (head > covered) {
-    text +=
-        "; it had at least " + plural(head - covered, "more change") + " when it was last heard";
+    text += "; it had at least " + plural(head - covered, "more change") + " at the last contact";
   }
   return text;
 }
 
 // The same of the peer that is asked: nobody can ask it afterwards.
 std::string may_be_lost_of_asked(const Json& peers, const std::string& name) {
-  std::string text = name + " is the very peer that you ask, so it cannot tell you afterwards " +
-                     "what the others lack";
+  std::string text = name +
+                     " is the peer that this command is connected to, so it cannot confirm that "
+                     "the others have its changes";
   const bool held = std::any_of(peers.begin(), peers.end(), [](const Json& peer) {
     return peer["link"] == "linked" && peer["lag"] == 0;
   });
-  if (!held) text += "; at this moment no other peer is known to have all of its changes";
+  if (!held) text += "; no other peer is currently known to have all of its changes";
   return text;
 }
 
@@ -175,22 +175,19 @@ crdt::Result<void> refuse_loss(const PeersOptions& options, const Json& peers, c
       asked ? may_be_lost_of_asked(peers, peer.value("name", "")) : may_be_lost(peer);
   if (loss.empty()) return {};
   if (options.force) {
-    std::cerr
-        << escape_control(loss) << "\n"
-        << "while its folder is there, muster export of it and muster import here save that\n";
+    std::cerr << escape_control(loss) << "\n"
+              << "To keep them, run muster export on that peer, then muster import on another.\n";
     return {};
   }
   const bool linked = peer["link"] == "linked";
   const bool active = linked && peer.value("state", "") == "active";
-  const std::string drain =
-      ". There are always some while it takes requests: first muster peers "
-      "drain " +
-      peer.value("name", "") + ", and this a few seconds later";
-  return crdt::Error(loss + (asked    ? ". Ask another peer to remove it, or use --force"
-                             : active ? drain
-                             : linked ? ". Try again in a moment"
-                                      : ". Wait until it is back and has told the others, or give "
-                                        "up what only it has with --force"));
+  const std::string drain = ". Run muster peers drain " + peer.value("name", "") +
+                            " first, and try again a few seconds later";
+  return crdt::Error(loss +
+                     (asked    ? ". Run this command on another peer, or use --force"
+                      : active ? drain
+                      : linked ? ". Try again in a moment"
+                               : ". Wait until it reconnects, or use --force to accept the loss"));
 }
 
 crdt::Result<void> refuse_letter(const Json& roster, const gossip::Member& member) {
@@ -203,9 +200,9 @@ crdt::Result<void> refuse_letter(const Json& roster, const gossip::Member& membe
   }
   for (const Json& invitation : roster.value("invitations", Json::array())) {
     if (invitation.value("letter", "") != letter) continue;
-    return crdt::Error("the letter " + letter + " is promised to whoever joins with the token " +
+    return crdt::Error("the letter " + letter + " is reserved by the token " +
                        invitation.value("token", "").substr(0, 16) +
-                       "; choose another, or take that back with muster invite --withdraw");
+                       "; choose another, or withdraw the token with muster invite --withdraw");
   }
   return {};
 }
@@ -236,8 +233,8 @@ crdt::Result<Changed> change(const PeersOptions& options, AdminClient& client,
   if (gone) {
     if (removes) return Changed{*member, true};
     return crdt::Error(member->name + " (" + short_key(member->node_key) +
-                       ") was removed, for ever. Its machine may return with a new key: from an "
-                       "empty folder, with a new token");
+                       ") was removed permanently; to add its machine again, join from an empty "
+                       "directory with a new token");
   }
   if (!options.letter.empty()) {
     if (const auto free = refuse_letter(*roster, *member); !free) return free.error();
@@ -264,8 +261,8 @@ crdt::Result<Changed> change_for_good(const PeersOptions& options, AdminClient& 
     auto changed = change(options, client, key, turn);
     if (!changed || changed->counts) return changed;
   }
-  return crdt::Error("somebody else changes " + options.name +
-                     " at the same time, and later. See muster peers list, and try again");
+  return crdt::Error("a concurrent change to " + options.name +
+                     " took precedence; check muster peers list and try again");
 }
 
 void say(const Changed& changed, const PeersOptions& options) {
@@ -279,22 +276,22 @@ void say(const Changed& changed, const PeersOptions& options) {
                      .dump()
               << "\n";
   } else if (changed.already) {
-    std::cout << name << " was removed before; nothing was changed\n";
+    std::cout << name << " was already removed. Nothing was changed.\n";
   } else if (!options.letter.empty()) {
-    std::cout << "tasks that " << name << " makes from now on have the letter " << member.letter
-              << "; those it made keep theirs\n";
+    std::cout << name << " now uses the task-number suffix " << member.letter
+              << ". Existing tasks keep their numbers.\n";
   } else if (member.state == RosterState::kRemoved) {
-    std::cout << name << " is removed, for ever: every peer that hears of it closes its links with "
-              << "it. What it wrote stays. Its machine may return with a new key\n";
+    std::cout << name << " was removed permanently. Its data is kept.\n"
+              << "Peers disconnect from it as they receive the removal.\n";
   } else if (member.state == RosterState::kDraining) {
-    std::cout << name << " drains: its /readyz answers 503, it still takes what reaches it; "
-              << "muster peers activate takes this back\n";
+    std::cout << name << " is draining. Its /readyz returns 503, but it still serves requests.\n"
+              << "To undo this, run muster peers activate.\n";
     if (changed.nobody_left) {
-      std::cerr << "no peer is active any more: a load balancer that asks /readyz sends Slack's "
-                   "requests to nobody\n";
+      std::cerr
+          << "Warning: no peer is active. Slack's requests will fail until you activate one.\n";
     }
   } else {
-    std::cout << name << " is active\n";
+    std::cout << name << " is active.\n";
   }
 }
 
@@ -309,21 +306,18 @@ int run_change(const PeersOptions& options, const Turn& turn) {
   return kDone;
 }
 
-const std::string kWithKey = " \\\n    --operator-key ~/muster-operator/operator.key";
-
-std::string example(const std::string& line) {
-  return "Example:\n  muster peers " + line + " --config /var/lib/muster/config.json";
-}
+std::string example(const std::string& line) { return "Example:\n  muster peers " + line; }
 
 CLI::App* add_change(CLI::App& peers, Action& action, const std::string& verb,
                      const std::string& help, const std::shared_ptr<PeersOptions>& options,
                      const Turn& turn) {
   CLI::App* command = peers.add_subcommand(verb, help);
-  command->add_option("PEER", options->name, "its name, or the beginning of its key")->required();
+  command->add_option("PEER", options->name, "Name of the peer, or a prefix of its key")
+      ->required();
   add_admin_options(*command, options->peer);
   add_operator_option(*command, options->operator_key);
-  command->add_flag("--json", options->json, "print what was done as JSON");
-  command->footer(example(verb + (verb == "letter" ? " b x" : " b")) + kWithKey);
+  command->add_flag("--json", options->json, "Print the result as JSON");
+  command->footer(example(verb + (verb == "letter" ? " b x" : " b")));
   command->callback([options, turn, &action] {
     require_peer(options->peer);
     action = [options, turn] { return run_change(*options, turn); };
@@ -337,43 +331,42 @@ void add_state(CLI::App& peers, Action& action, const std::string& verb, const s
   const Turn turn = [state](gossip::Member& member) { member.state = state; };
   CLI::App* command = add_change(peers, action, verb, help, options, turn);
   if (state != RosterState::kRemoved) return;
-  command->add_flag("--force", options->force, "even where that may lose changes; says which");
+  command->add_flag("--force", options->force, "Remove the peer even if changes may be lost");
 }
 
 void add_letter(CLI::App& peers, Action& action) {
   const auto options = std::make_shared<PeersOptions>();
   const Turn turn = [options](gossip::Member& member) { member.letter = options->letter.front(); };
-  CLI::App* command = add_change(peers, action, "letter",
-                                 "give a peer another letter in task numbers", options, turn);
-  command->add_option("LETTER", options->letter, "one that no other peer has")
+  CLI::App* command =
+      add_change(peers, action, "letter", "Change a peer's task-number suffix", options, turn);
+  command->add_option("LETTER", options->letter, "A letter that no other peer uses")
       ->required()
       ->check([](const std::string& text) {
         const bool letter = text.size() == 1 && text[0] >= 'a' && text[0] <= 'z';
-        return letter ? std::string() : std::string("one letter, a to z");
+        return letter ? std::string() : std::string("expected one letter, a to z");
       });
 }
 
 }  // namespace
 
 void add_peers(CLI::App& app, Action& action) {
-  CLI::App* peers = app.add_subcommand("peers", "who belongs to the cluster, and who is to leave");
+  CLI::App* peers = app.add_subcommand("peers", "List, drain or remove the cluster's peers");
   peers->require_subcommand(1);
   auto options = std::make_shared<PeersOptions>();
-  CLI::App* listing = peers->add_subcommand("list", "the roster, and how each peer is linked");
+  CLI::App* listing = peers->add_subcommand("list", "List the peers and the state of their links");
   add_admin_options(*listing, options->peer);
-  listing->add_flag("--json", options->json, "print the answer as it came");
+  listing->add_flag("--json", options->json, "Print the result as JSON");
   listing->footer(example("list"));
   listing->callback([options, &action] {
     require_peer(options->peer);
     action = [options] { return list(*options); };
   });
-  add_state(*peers, action, "drain", "send no more traffic to a peer: its /readyz answers 503",
+  add_state(*peers, action, "drain", "Take a peer out of service, so that its /readyz returns 503",
             RosterState::kDraining);
-  add_state(*peers, action, "activate", "take a drain back", RosterState::kActive);
+  add_state(*peers, action, "activate", "Return a drained peer to service", RosterState::kActive);
   add_letter(*peers, action);
-  add_state(*peers, action, "remove", "for ever: no peer links with that key again",
-            RosterState::kRemoved);
-  peers->footer(example("remove b") + kWithKey);
+  add_state(*peers, action, "remove", "Remove a peer permanently", RosterState::kRemoved);
+  peers->footer(example("remove b"));
 }
 
 }  // namespace node::cli

@@ -66,30 +66,29 @@ SignInOptions& configure_sign_in_command(CLI::App& command, Action& action,
                                          int (*run)(const SignInOptions&, AdminClient&)) {
   const auto options = std::make_shared<SignInOptions>();
   add_peer_action(command, options, action, run, AdminClient::kHeldWithin);
-  command.add_flag("--json", options->json, "print JSON");
+  command.add_flag("--json", options->json, "Print JSON");
   return *options;
 }
 
 }  // namespace
 
 void add_sign_ins(CLI::App& app, Action& action) {
-  CLI::App* group = app.add_subcommand("sign-ins", "list or revoke sign-ins to the web console");
+  CLI::App* group = app.add_subcommand("sign-ins", "List or revoke sign-ins to the web console");
   group->require_subcommand(1);
-  group->footer("Example:\n  muster sign-ins list --config /var/lib/muster/config.json");
+  group->footer("Example:\n  muster sign-ins list");
 
-  CLI::App* list = group->add_subcommand("list", "list the users and tokens that are signed in");
+  CLI::App* list = group->add_subcommand("list", "List the users and tokens that are signed in");
   configure_sign_in_command(*list, action, list_sign_ins);
-  list->footer("Example:\n  muster sign-ins list --config /var/lib/muster/config.json");
+  list->footer("Example:\n  muster sign-ins list");
 
-  CLI::App* revoke = group->add_subcommand("revoke", "end all sessions of a user or a token");
+  CLI::App* revoke = group->add_subcommand("revoke", "End all sessions of a user or a token");
   SignInOptions& options = configure_sign_in_command(*revoke, action, revoke_subject);
-  revoke->add_option("subject", options.subject, "user-SLACK_ID or token-NAME")->required();
+  revoke->add_option("subject", options.subject, "Either user-SLACK_ID or token-NAME")->required();
   add_wait_options(*revoke, options.wait);
   revoke->footer(
       "The subject can sign in again. To prevent that, revoke its token, or deactivate the\nuser "
       "in Slack.\n\n" +
-      std::string(wait_help()) +
-      "\nExample:\n  muster sign-ins revoke user-U012AB3CD --config /var/lib/muster/config.json");
+      std::string(wait_help()) + "\nExample:\n  muster sign-ins revoke user-U012AB3CD");
 }
 
 }  // namespace node::cli

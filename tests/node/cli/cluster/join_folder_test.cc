@@ -81,7 +81,7 @@ TEST_F(JoinFolderTest, OfAnotherNodeIsRefusedAndStaysAsItIs) {
   std::ofstream(dir() + "/config.json") << "{}";
   {
     JoinFolder folder(dir());
-    EXPECT_THAT(folder.open().error().message, HasSubstr("config.json is there already"));
+    EXPECT_THAT(folder.open().error().message, HasSubstr("config.json already exists"));
   }
   EXPECT_TRUE(has("config.json"));
   EXPECT_FALSE(has("identity.key"));

@@ -1,0 +1,50 @@
+#include "node/config/member_secrets.h"
+
+#include <sstream>
+
+#include "node/config/config.h"
+#include "slack/text/json_reader.h"
+
+namespace node {
+
+std::string member_secrets_text(const Config& config) {
+  const slack::AppSettings& app = config.replica.app;
+  const SlackApiConfig& api = config.slack_api;
+  nlohmann::json rest = nlohmann::json::object();
+  if (api.url != SlackApiConfig().url) rest["slack"]["api_url"] = api.url;
+  if (!api.proxy.empty()) rest["slack"]["proxy"] = api.proxy;
+  if (!app.workspaces.empty()) rest["slack"]["workspaces"] = app.workspaces;
+  if (app.oauth()) {
+    rest["slack"]["client_id"] = app.client_id;
+    rest["slack"]["public_url"] = app.public_url;
+    rest["client_secret"] = app.client_secret;
+  }
+  if (!app.webhooks.empty()) rest["not_copied"].push_back("webhooks");
+  if (config.s3) rest["not_copied"].push_back("s3");
+  return config.replica.signing_secret + '\n' + api.token + '\n' + api.app_token + '\n' +
+         slack::json_text(rest);
+}
+
+MemberSecrets parse_member_secrets(const std::string& text) {
+  MemberSecrets secrets;
+  std::string last;
+  std::istringstream lines(text);
+  for (std::string* line :
+       {&secrets.signing_secret, &secrets.bot_token, &secrets.app_token, &last}) {
+    std::getline(lines, *line);
+  }
+  const auto rest = slack::parse_json(last);
+  if (!rest || !rest->is_object()) return secrets;
+  secrets.has_settings = true;
+  secrets.client_secret = slack::string_at(*rest, "client_secret");
+  for (const char* key : {"api_url", "proxy", "workspaces", "client_id", "public_url"}) {
+    const nlohmann::json* value = slack::member(slack::child(*rest, "slack"), key);
+    if (value != nullptr) secrets.slack_settings[key] = *value;
+  }
+  for (const nlohmann::json& key : slack::child(*rest, "not_copied")) {
+    if (key.is_string()) secrets.not_copied.push_back(key.get<std::string>());
+  }
+  return secrets;
+}
+
+}  // namespace node

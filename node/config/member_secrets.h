@@ -1,0 +1,30 @@
+// What a peer passes on to a joining peer: the Slack app's secrets and settings.
+//
+// The text has four lines: the signing secret, the bot token, the app-level token, and a JSON
+// object with the rest. Any of the first three may be empty. Older releases know only those.
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+namespace node {
+
+struct Config;
+
+struct MemberSecrets {
+  std::string signing_secret;
+  std::string bot_token;
+  std::string app_token;
+  std::string client_secret;
+  nlohmann::json slack_settings = nlohmann::json::object();  // Keys of the `slack` section.
+  std::vector<std::string> not_copied;  // Other keys that the sender has set and does not send.
+  bool has_settings = false;            // False if the sender runs an older release.
+};
+
+[[nodiscard]] std::string member_secrets_text(const Config& config);
+
+// The inverse of member_secrets_text(). Ignores settings that this release does not know.
+[[nodiscard]] MemberSecrets parse_member_secrets(const std::string& text);
+
+}  // namespace node
