@@ -13,6 +13,16 @@ std::string demo_channel_id(DemoSlack::Workspace& workspace, const std::string& 
   return known != nullptr ? known->id : channel_id_of(name);
 }
 
+ChatRoute route_to(DemoCluster& cluster) {
+  const auto require_running = [&cluster](int peer) -> crdt::Result<void> {
+    if (cluster.running(peer)) return {};
+    return crdt::Error(name_of(peer) + " is down");
+  };
+  return {require_running,
+          [&cluster](int peer, const HttpCall& call) { return cluster.send(peer, call); },
+          cluster.signing_secret()};
+}
+
 crdt::Result<std::string> DemoChat::command(const ChatActor& actor, const std::string& typed) {
   if (auto up = slack_.require_up(); !up) return up.error();
   std::string request;
@@ -47,14 +57,14 @@ crdt::Result<void> DemoChat::interact(int peer, const Press& press) {
 crdt::Result<void> DemoChat::submit(const ChatActor& actor, const slack::fake::ModalInput& input) {
   if (auto up = slack_.require_up(); !up) return up;
   return slack_.submit_modal(actor.user, input, [&](const std::string& body) {
-    return cluster_.send(actor.peer, signed_body(body, cluster_.signing_secret()));
+    return route_.send(actor.peer, signed_body(body, route_.signing_secret));
   });
 }
 
 crdt::Result<std::size_t> DemoChat::send_events_of(int peer,
                                                    const std::function<void(Workspace&)>& action) {
   if (auto up = slack_.require_up(); !up) return up.error();
-  if (!cluster_.running(peer)) return crdt::Error(name_of(peer) + " is down");
+  if (auto running = route_.require_running(peer); !running) return running.error();
   std::vector<slack::fake::OutgoingEvent> events;
   slack_.with([&](Workspace& workspace) {
     action(workspace);
@@ -73,13 +83,13 @@ crdt::Result<void> DemoChat::again(int peer) {
 }
 
 crdt::Result<std::string> DemoChat::send(int peer, std::string body) {
-  last_call_ = signed_body(std::move(body), cluster_.signing_secret());
+  last_call_ = signed_body(std::move(body), route_.signing_secret);
   return send_last(peer);
 }
 
 crdt::Result<std::string> DemoChat::send_last(int peer) {
-  if (!last_call_) return crdt::Error("nothing was sent yet");
-  const auto answer = cluster_.send(peer, *last_call_);
+  if (!last_call_) return crdt::Error("there is no request to repeat");
+  const auto answer = route_.send(peer, *last_call_);
   if (!answer) return crdt::Error(answer.error().message + " (Slack would show a failure)");
   if (on_answer_) on_answer_(*answer);
   if (answer->status == 200) return {boost::system::in_place_value, answer->body};

@@ -22,14 +22,24 @@ struct ChatActor {
 // A channel that the app created has an id from Slack. All other ids follow from the name.
 [[nodiscard]] std::string demo_channel_id(DemoSlack::Workspace& workspace, const std::string& name);
 
+// How Slack's requests reach a peer.
+struct ChatRoute {
+  std::function<crdt::Result<void>(int peer)> require_running;
+  std::function<crdt::Result<HttpAnswer>(int peer, const HttpCall&)> send;
+  std::string signing_secret;
+};
+
+[[nodiscard]] ChatRoute route_to(DemoCluster& cluster);
+
 class DemoChat {
  public:
   using Workspace = DemoSlack::Workspace;
   using OnAnswer = std::function<void(const HttpAnswer&)>;
 
   // `on_answer` sees the peers' responses, except those to submit().
-  DemoChat(DemoCluster& cluster, DemoSlack& slack, OnAnswer on_answer = {})
-      : cluster_(cluster), slack_(slack), on_answer_(std::move(on_answer)) {}
+  DemoChat(ChatRoute route, DemoSlack& slack, OnAnswer on_answer = {})
+      : route_(std::move(route)), slack_(slack), on_answer_(std::move(on_answer)) {}
+  DemoChat(DemoCluster& cluster, DemoSlack& slack) : DemoChat(route_to(cluster), slack) {}
 
   // Sends a slash command as typed. Returns the ts of the reply, or an empty string if the response
   // contained none.
@@ -52,7 +62,7 @@ class DemoChat {
   [[nodiscard]] crdt::Result<std::string> send(int peer, std::string body);
   [[nodiscard]] crdt::Result<std::string> send_last(int peer);
 
-  DemoCluster& cluster_;
+  ChatRoute route_;
   DemoSlack& slack_;
   OnAnswer on_answer_;
   std::optional<HttpCall> last_call_;

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "node/cli/demo/people.h"
-#include "node/cli/demo/photos.h"
 #include "node/cli/harness/event_sender.h"
 #include "node/cli/harness/persona_admin.h"
 #include "node/os/clock.h"
@@ -11,20 +10,7 @@
 namespace node::cli {
 
 DemoPersonas::DemoPersonas(DemoCluster& cluster, DemoSlack& slack, DemoCluster::Pause pause)
-    : cluster_(cluster), slack_(slack), pause_(std::move(pause)), photos_(paint_demo_photos()) {
-  slack_.with([&](DemoSlack::Workspace& workspace) {
-    for (const std::string_view name : kDemoUsers) {
-      const bool ann = name == "ann";
-      workspace.users().add({.id = user_id_of(name),
-                             .name = std::string(name),
-                             .photo = ann ? photos_.at("ann.jpg") : "",
-                             .admin = ann,
-                             .handle = std::string(name),
-                             .real_name = std::string(name)});
-    }
-    workspace.directory().at(channel_id_of(kDemoAnnouncements)).name = kDemoAnnouncements;
-  });
-}
+    : DemoProfiles(slack), cluster_(cluster), pause_(std::move(pause)) {}
 
 void DemoPersonas::route_events() {
   std::vector<std::uint16_t> ports;
@@ -89,21 +75,6 @@ std::string DemoPersonas::hint(int peer, const std::string& user) {
   if (state == "pending") return user + " is not connected; try " + prompt + "connect";
   if (state == "paused") return user + " has paused; try " + prompt + "/persona resume";
   return admin.queued() ? "the change is still queued; type profile to look again" : "";
-}
-
-std::string DemoPersonas::draw_profile(const std::string& user) const {
-  const slack::fake::SlackUser profile = slack_.profile(user_id_of(user));
-  std::string photo = profile.photo.empty() ? "default avatar" : "custom";
-  for (const auto& [file, bytes] : photos_) {
-    if (bytes == profile.photo) photo = file;
-  }
-  return "name: " + profile.name + " · photo: " + photo +
-         " · status: " + (profile.emoji.empty() ? "none" : profile.emoji);
-}
-
-std::string DemoPersonas::photo_or_text(const std::string& text) const {
-  const auto photo = photos_.find(text);
-  return photo == photos_.end() ? text : photo->second;
 }
 
 }  // namespace node::cli

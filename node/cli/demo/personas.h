@@ -1,18 +1,17 @@
-// The demo's sample users, their photos and ann's pairs.
+// Connects the sample users to the demo's peers, and gives ann her pairs.
 #pragma once
 
-#include <map>
 #include <string>
 
 #include "crdt/base/result.h"
+#include "node/cli/demo/profiles.h"
 #include "node/cli/demo/slack.h"
 #include "node/cli/harness/demo_cluster.h"
 
 namespace node::cli {
 
-class DemoPersonas {
+class DemoPersonas : public DemoProfiles {
  public:
-  // Adds the users and the announcements channel to the fake Slack.
   DemoPersonas(DemoCluster& cluster, DemoSlack& slack, DemoCluster::Pause pause);
 
   // Sends Slack's events to the peers' current ports.
@@ -29,19 +28,11 @@ class DemoPersonas {
   // Explains why the profile may not match the status. Empty if there is no such reason.
   [[nodiscard]] std::string hint(int peer, const std::string& user);
 
-  // "name: ann · photo: ann.jpg · status: none"
-  [[nodiscard]] std::string draw_profile(const std::string& user) const;
-
-  // Returns the sample photo with this file name, or else `text`.
-  [[nodiscard]] std::string photo_or_text(const std::string& text) const;
-
  private:
   [[nodiscard]] crdt::Result<void> wait_for_queue(int peer, const std::string& user);
 
   DemoCluster& cluster_;
-  DemoSlack& slack_;
   DemoCluster::Pause pause_;
-  std::map<std::string, std::string> photos_;  // By file name.
 };
 
 }  // namespace node::cli

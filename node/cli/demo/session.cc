@@ -2,44 +2,17 @@
 
 #include <algorithm>
 #include <cstdio>
-
-#include "node/cli/common/blocks_text.h"
-#include "node/cli/demo/people.h"
-#include "node/os/clock.h"
+#include <utility>
+#include <variant>
+#include <vector>
 
 namespace node::cli {
-namespace {
-
-constexpr std::chrono::milliseconds kPollEvery{20};
-
-// Every line behind a bar, as a message of Slack's stands beside its author.
-std::string framed(std::string_view text, const TextStyle& style) {
-  const std::string bar = "   " + paint(style, "35", "│") + " ";
-  std::string out;
-  for (;;) {
-    const std::size_t end = text.find('\n');
-    out.append(bar).append(text.substr(0, end)).append("\n");
-    if (end == std::string_view::npos) return out;
-    text.remove_prefix(end + 1);
-  }
-}
-
-}  // namespace
-
 DemoSession::DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& personas,
-                         DemoControls& controls, std::ostream& out, bool colours,
-                         DemoCluster::Pause pause)
-    : cluster_(cluster),
-      slack_(slack),
+                         DemoControls& controls, std::ostream& out, bool colours, Pause pause)
+    : ChatSession(route_to(cluster), slack, personas, out, colours, std::move(pause)),
+      cluster_(cluster),
       personas_(personas),
-      controls_(controls),
-      chat_(cluster, slack, [this](const HttpAnswer& answer) { print_answer(answer); }),
-      out_(out),
-      style_{colours, demo_names()},
-      plain_{false, demo_names()},
-      pause_(std::move(pause)) {
-  style_.names[slack::fake::kBotUserId] = plain_.names[slack::fake::kBotUserId] = "Muster";
-}
+      controls_(controls) {}
 
 crdt::Result<void> DemoSession::perform_one(const ControlLine auto& line) {
   const auto report = controls_.perform(line);
@@ -49,35 +22,8 @@ crdt::Result<void> DemoSession::perform_one(const ControlLine auto& line) {
 }
 
 crdt::Result<void> DemoSession::perform(const DemoLine& line) {
-  const bool keeps =
-      std::holds_alternative<ExpectLine>(line) || std::holds_alternative<NothingLine>(line);
-  if (!keeps) watched_ = nullptr;
+  begin_line(line);
   return std::visit([this](const auto& one) { return perform_one(one); }, line);
-}
-
-std::string DemoSession::prompt() const { return user_ + " #" + channel_ + ": "; }
-
-void DemoSession::print(std::string_view answer) { out_ << framed(answer, style_) << std::flush; }
-
-void DemoSession::watch(View view) {
-  watched_ = std::move(view);
-  last_answer_ = watched_(plain_);
-  print(watched_(style_));
-}
-
-void DemoSession::say(std::string_view text) {
-  out_ << "   " << paint(style_, "2", text) << "\n" << std::flush;
-}
-
-void DemoSession::print_answer(const HttpAnswer& answer) {
-  last_answer_.clear();
-  if (answer.status == 200 && answer.body.empty()) return;
-  last_answer_ = draw_body(answer.body, plain_);
-  print(draw_body(answer.body, style_));
-}
-
-crdt::Result<void> DemoSession::perform_one(const AgainLine& line) {
-  return chat_.again(line.peer);
 }
 
 crdt::Result<void> DemoSession::perform_one(const AlertLine& line) {
@@ -135,8 +81,8 @@ std::string DemoSession::draw_status(const TextStyle& style) {
     differ += (differ.empty() ? "" : ", ") + name_of(peer);
     ++differing;
   }
-  if (hashes.empty()) return out + "no peer is up";
-  if (differ.empty()) return out + paint(style, "32", "all that are up are equal");
+  if (hashes.empty()) return out + "no peer is running";
+  if (differ.empty()) return out + paint(style, "32", "all running peers are equal");
   differ += differing == 1 ? " differs from " : " differ from ";
   return out + paint(style, "33", differ + name_of(hashes.front().first));
 }
@@ -148,37 +94,21 @@ crdt::Result<void> DemoSession::perform_one(const HelpLine&) {
   return {};
 }
 
-crdt::Result<void> DemoSession::perform_one(const QuitLine&) {
-  quit_ = true;
+crdt::Result<void> DemoSession::perform_one(const EmojiLine& line) {
+  const std::string user = line.user.value_or(user_);
+  const std::string before = personas_.draw_profile(user);
+  if (auto set = personas_.set_status(line.peer, user, line.emoji); !set) return set;
+  print("before  " + before);
+  watch([this, user](const TextStyle&) { return "after   " + personas_.draw_profile(user); });
+  if (const std::string hint = personas_.hint(line.peer, user); !hint.empty()) say(hint);
   return {};
 }
 
-crdt::Result<void> DemoSession::perform_one(const SleepLine& line) {
-  if (pause_(line.time)) return {};
-  return crdt::Error("interrupted");
-}
-
-crdt::Result<void> DemoSession::perform_one(const AsLine& line) {
-  user_ = line.user;
-  say(user_ + " (" + user_id_of(user_) + ") types now");
+crdt::Result<void> DemoSession::perform_one(const ConnectLine& line) {
+  const std::string user = line.user.value_or(user_);
+  if (auto connected = personas_.connect(line.peer, user); !connected) return connected;
+  say(user + " followed the consent link and pressed Allow");
   return {};
-}
-
-crdt::Result<void> DemoSession::perform_one(const ExpectLine& line) {
-  const auto holds = [&] {
-    return (last_answer_.find(line.text) != std::string::npos) == line.wanted;
-  };
-  const std::string seen = last_answer_;
-  const auto deadline = read_clock().steady + kBoardWithin;
-  while (watched_ && !holds() && read_clock().steady < deadline) {
-    if (!pause_(kPollEvery)) return crdt::Error("interrupted");
-    last_answer_ = watched_(plain_);
-  }
-  if (last_answer_ != seen) print(watched_(style_));
-  if (holds()) return {};
-  if (last_answer_.empty()) return crdt::Error("there is no answer yet to look at");
-  return crdt::Error("the last answer " + std::string(line.wanted ? "lacks" : "holds") + " \"" +
-                     line.text + "\"; it is:\n" + last_answer_);
 }
 
 }  // namespace node::cli

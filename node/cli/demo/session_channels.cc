@@ -1,10 +1,10 @@
-// The lines of a DemoSession that concern channels, messages and buttons.
+// The lines of a ChatSession that concern channels, messages and buttons.
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "node/cli/common/blocks_text.h"
+#include "node/cli/demo/chat_session.h"
 #include "node/cli/demo/people.h"
-#include "node/cli/demo/session.h"
 #include "node/os/clock.h"
 
 namespace node::cli {
@@ -46,7 +46,7 @@ std::string draw_channel_messages(const std::vector<ChannelMessage>& messages,
 
 }  // namespace
 
-ChatActor DemoSession::enter_channel(const AddressedLine& line) {
+ChatActor ChatSession::enter_channel(const AddressedLine& line) {
   ChatActor actor{user_id_of(line.user.value_or(user_)), "", line.peer};
   slack_.with([&](DemoSlack::Workspace& workspace) {
     actor.channel = demo_channel_id(workspace, channel_);
@@ -57,7 +57,7 @@ ChatActor DemoSession::enter_channel(const AddressedLine& line) {
   return actor;
 }
 
-DemoSession::Messages DemoSession::visible_messages(const std::string& user) const {
+ChatSession::Messages ChatSession::visible_messages(const std::string& user) const {
   Messages all;
   slack_.with([&](DemoSlack::Workspace& workspace) {
     all = workspace.messages(demo_channel_id(workspace, channel_));
@@ -68,7 +68,7 @@ DemoSession::Messages DemoSession::visible_messages(const std::string& user) con
   return all;
 }
 
-DemoSession::Messages DemoSession::changed_messages(const std::string& user,
+ChatSession::Messages ChatSession::changed_messages(const std::string& user,
                                                     const Messages& before) const {
   Messages changed = visible_messages(user);
   std::erase_if(changed, [&](const ChannelMessage& one) {
@@ -78,7 +78,7 @@ DemoSession::Messages DemoSession::changed_messages(const std::string& user,
 }
 
 // A peer shows a reply or a modal with a call to Slack, which can arrive after its response.
-crdt::Result<void> DemoSession::await_result(int peer, const std::string& user,
+crdt::Result<void> ChatSession::await_result(int peer, const std::string& user,
                                              const Messages& before) {
   const auto start = read_clock().steady;
   for (;;) {
@@ -103,7 +103,7 @@ crdt::Result<void> DemoSession::await_result(int peer, const std::string& user,
   return {};
 }
 
-crdt::Result<void> DemoSession::perform_one(const SlackLine& line) {
+crdt::Result<void> ChatSession::perform_one(const SlackLine& line) {
   const ChatActor actor = enter_channel(line);
   const Messages before = visible_messages(actor.user);
   const auto ts = chat_.command(actor, line.command + " " + line.text);
@@ -114,7 +114,7 @@ crdt::Result<void> DemoSession::perform_one(const SlackLine& line) {
   return {};
 }
 
-crdt::Result<void> DemoSession::perform_one(const PressLine& line) {
+crdt::Result<void> ChatSession::perform_one(const PressLine& line) {
   const ChatActor actor = enter_channel(line);
   Messages before = visible_messages(actor.user);
   // The last reply comes first, then other messages from the newest. Earlier replies are skipped.
@@ -136,7 +136,7 @@ crdt::Result<void> DemoSession::perform_one(const PressLine& line) {
   return sent ? await_result(line.peer, actor.user, before) : sent;
 }
 
-crdt::Result<void> DemoSession::perform_one(const SayLine& line) {
+crdt::Result<void> ChatSession::perform_one(const SayLine& line) {
   const ChatActor actor = enter_channel(line);
   const Messages before = visible_messages(actor.user);
   const auto events = chat_.say(actor, line.text);
@@ -146,14 +146,16 @@ crdt::Result<void> DemoSession::perform_one(const SayLine& line) {
   return {};
 }
 
-crdt::Result<void> DemoSession::perform_one(const PinLine& line) {
+crdt::Result<void> ChatSession::perform_one(const PinLine& line) {
   const ChatActor actor = enter_channel(line);
   std::string ts;
   for (const ChannelMessage& message : slack_.messages(actor.channel)) {
     const bool matches = message.text.find(escape_typed(line.text)) != std::string::npos;
     if (matches && message.user != slack::fake::kBotUserId) ts = message.ts;
   }
-  if (ts.empty()) return crdt::Error("no such message is in #" + channel_ + "; try 1> say TEXT");
+  if (ts.empty())
+    return crdt::Error("no message matches in #" + channel_ + "; try " + line_prefix(line.peer) +
+                       "say TEXT");
   const auto events = chat_.send_events_of(line.peer, [&](DemoSlack::Workspace& workspace) {
     workspace.people().pin(read_clock().wall, actor.channel, actor.user, ts);
   });
@@ -162,15 +164,15 @@ crdt::Result<void> DemoSession::perform_one(const PinLine& line) {
   return {};
 }
 
-crdt::Result<void> DemoSession::perform_one(const ChannelLine& line) {
+crdt::Result<void> ChatSession::perform_one(const ChannelLine& line) {
   channel_ = line.name;
   std::string id;
   slack_.with([&](DemoSlack::Workspace& workspace) { id = demo_channel_id(workspace, channel_); });
-  say("in #" + channel_ + " (" + id + ") now");
+  say("switched to #" + channel_ + " (" + id + ")");
   return {};
 }
 
-crdt::Result<void> DemoSession::perform_one(const ChannelsLine&) {
+crdt::Result<void> ChatSession::perform_one(const ChannelsLine&) {
   watch([this](const TextStyle&) {
     std::string out;
     slack_.with([&](DemoSlack::Workspace& workspace) {
@@ -186,7 +188,7 @@ crdt::Result<void> DemoSession::perform_one(const ChannelsLine&) {
   return {};
 }
 
-crdt::Result<void> DemoSession::perform_one(const LookLine&) {
+crdt::Result<void> ChatSession::perform_one(const LookLine&) {
   watch([this](const TextStyle& style) {
     Messages all;
     slack_.with([&](DemoSlack::Workspace& workspace) {
@@ -194,13 +196,13 @@ crdt::Result<void> DemoSession::perform_one(const LookLine&) {
     });
     std::erase_if(all, [&](const auto& one) { return printed_replies_.contains(one.ts); });
     return draw_channel_messages(all, style,
-                                 "nothing is to be seen in #" + channel_ +
-                                     ": a board appears a few seconds after the first task");
+                                 "there are no messages in #" + channel_ +
+                                     "; a board appears a few seconds after the first task");
   });
   return {};
 }
 
-crdt::Result<void> DemoSession::perform_one(const DirectLine& line) {
+crdt::Result<void> ChatSession::perform_one(const DirectLine& line) {
   watch([this, user = line.user.value_or(user_)](const TextStyle& style) {
     return draw_channel_messages(slack_.messages(Directory::direct_channel(user_id_of(user))),
                                  style, user + " has no direct messages");

@@ -1,9 +1,9 @@
-// The lines of a DemoSession that concern profiles and modals.
+// The lines of a ChatSession that concern profiles and modals.
 #include <nlohmann/json.hpp>
 
 #include "node/cli/common/blocks_text.h"
+#include "node/cli/demo/chat_session.h"
 #include "node/cli/demo/people.h"
-#include "node/cli/demo/session.h"
 
 namespace node::cli {
 namespace {
@@ -23,46 +23,29 @@ std::string draw_modal_input(const nlohmann::json& block) {
 
 }  // namespace
 
-crdt::Result<void> DemoSession::perform_one(const EmojiLine& line) {
-  const std::string user = line.user.value_or(user_);
-  const std::string before = personas_.draw_profile(user);
-  if (auto set = personas_.set_status(line.peer, user, line.emoji); !set) return set;
-  print("before  " + before);
-  watch([this, user](const TextStyle&) { return "after   " + personas_.draw_profile(user); });
-  if (const std::string hint = personas_.hint(line.peer, user); !hint.empty()) say(hint);
-  return {};
-}
-
-crdt::Result<void> DemoSession::perform_one(const ProfileLine& line) {
+crdt::Result<void> ChatSession::perform_one(const ProfileLine& line) {
   watch([this, user = line.user.value_or(user_)](const TextStyle&) {
-    return personas_.draw_profile(user);
+    return profiles_.draw_profile(user);
   });
   return {};
 }
 
-crdt::Result<void> DemoSession::perform_one(const ConnectLine& line) {
-  const std::string user = line.user.value_or(user_);
-  if (auto connected = personas_.connect(line.peer, user); !connected) return connected;
-  say(user + " followed the consent link and pressed Allow");
-  return {};
-}
-
-crdt::Result<void> DemoSession::perform_one(const SubmitLine& line) {
+crdt::Result<void> ChatSession::perform_one(const SubmitLine& line) {
   const std::string user = user_id_of(line.user.value_or(user_));
   slack::fake::ModalInput input;
-  for (const auto& [field, text] : line.fields) input[field] = personas_.photo_or_text(text);
+  for (const auto& [field, text] : line.fields) input[field] = profiles_.photo_or_text(text);
   if (auto submitted = chat_.submit({user, "", line.peer}, input); !submitted) return submitted;
   watch([this, user](const TextStyle& style) { return draw_modal(user, style); });
   return {};
 }
 
-crdt::Result<void> DemoSession::show_modal(int peer, const std::string& user) {
+crdt::Result<void> ChatSession::show_modal(int peer, const std::string& user) {
   watch([this, user](const TextStyle& style) { return draw_modal(user, style); });
-  say("fill it in with " + std::to_string(peer) + "> submit FIELD=VALUE ...");
+  say("fill it in with " + line_prefix(peer) + "submit FIELD=VALUE ...");
   return {};
 }
 
-std::string DemoSession::draw_modal(const std::string& user, const TextStyle& style) const {
+std::string ChatSession::draw_modal(const std::string& user, const TextStyle& style) const {
   const nlohmann::json view = slack_.modal(user);
   if (view.is_null()) return "the modal is closed";
   std::string out = paint(style, "1", view.at("title").value("text", ""));

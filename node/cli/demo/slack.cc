@@ -9,10 +9,11 @@
 #include <utility>
 
 #include "node/cli/harness/event_sender.h"
-#include "node/cli/harness/http_responder.h"
 #include "node/cli/harness/slack_site.h"
+#include "node/cli/harness/socket_site.h"
 #include "node/os/clock.h"
 #include "node/os/text_file.h"
+#include "slack/text/json_reader.h"
 
 namespace node::cli {
 
@@ -47,7 +48,10 @@ struct DemoSlack::Impl {
 
   void send_events() {
     for (Workspace& workspace : site.workspaces()) {
-      for (auto& event : workspace.events().take()) events.send(std::move(event.body));
+      for (auto& event : workspace.events().take()) {
+        const bool sent = sockets.connections() > 0 && !sockets.deliver_body(event.body).empty();
+        if (!sent) events.send(std::move(event.body));
+      }
     }
   }
 
@@ -55,7 +59,8 @@ struct DemoSlack::Impl {
   Filter filter;
   bool down = false;
   boost::asio::io_context io{1};
-  HttpResponder responder{io, [this](const HttpRequest& request) { return answer(request); }};
+  SocketSite sockets{io, kDemoAppToken,
+                     [this](const HttpRequest& request) { return answer(request); }};
   EventSender events{io};
   std::string origin;
   std::thread thread;
@@ -68,10 +73,11 @@ DemoSlack::~DemoSlack() {
   if (impl_->thread.joinable()) impl_->thread.join();
 }
 
-crdt::Result<std::unique_ptr<DemoSlack>> DemoSlack::open(const std::vector<std::string>& teams) {
+crdt::Result<std::unique_ptr<DemoSlack>> DemoSlack::open(const std::vector<std::string>& teams,
+                                                         std::uint16_t port) {
   std::unique_ptr<DemoSlack> server(new DemoSlack());
   Impl& impl = *server->impl_;
-  const auto address = impl.responder.listen();
+  const auto address = impl.sockets.listen(port);
   if (!address) return address.error();
   impl.origin = "http://" + *address;
   for (const std::string& team : teams) {
@@ -97,6 +103,29 @@ void DemoSlack::send_events_to(const std::vector<std::uint16_t>& ports,
   impl_->run([&] { impl_->events.set_receivers(ports, signing_secret); });
 }
 
+std::size_t DemoSlack::socket_connections() const {
+  std::size_t count = 0;
+  impl_->run([&] { count = impl_->sockets.connections(); });
+  return count;
+}
+
+std::string DemoSlack::send_over_socket(const std::string& body) {
+  std::string envelope;
+  impl_->run([&] { envelope = impl_->sockets.deliver_body(body); });
+  return envelope;
+}
+
+std::optional<std::string> DemoSlack::socket_response(const std::string& envelope) const {
+  std::optional<std::string> response;
+  impl_->run([&] {
+    const auto ack = impl_->sockets.acks().find(envelope);
+    if (ack == impl_->sockets.acks().end()) return;
+    const nlohmann::json& payload = slack::child(ack->second, "payload");
+    response = payload.empty() ? "" : payload.dump();
+  });
+  return response;
+}
+
 bool DemoSlack::sending_events() const {
   bool idle = false;
   impl_->run([&] { idle = impl_->events.idle(); });
@@ -107,7 +136,8 @@ crdt::Result<void> DemoSlack::set_down(bool down) {
   crdt::Result<void> done;
   impl_->run([&] {
     if (down == impl_->down) return;
-    done = down ? impl_->responder.suspend() : impl_->responder.resume();
+    HttpResponder& responder = impl_->sockets.responder();
+    done = down ? responder.suspend() : responder.resume();
     if (!done) return;
     impl_->down = down;
     impl_->events.hold(down);

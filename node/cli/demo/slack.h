@@ -1,5 +1,5 @@
 // The fake Slack on a loopback port, for the demo, tests and benchmarks. It serves the Web API,
-// avatars, files and the consent page over HTTP, and delivers its events to peers.
+// avatars, files, the consent page and Socket Mode, and delivers its events to peers.
 //
 // It runs on its own thread. Methods are thread-safe, but must not be called from its callbacks.
 #pragma once
@@ -8,6 +8,7 @@
 #include <functional>
 #include <memory>
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,7 @@ namespace node::cli {
 
 // The app's credentials in the fake Slack. They protect nothing.
 inline constexpr const char* kDemoToken = "xoxb-pretend";
+inline constexpr const char* kDemoAppToken = "xapp-pretend";
 inline constexpr const char* kDemoClientId = "1.2";
 inline constexpr const char* kDemoClientSecret = "pretend-oauth-secret";
 
@@ -31,9 +33,10 @@ class DemoSlack {
  public:
   using Workspace = slack::fake::SlackWebApi;
 
-  // The first workspace accepts kDemoToken. User ids must be unique across workspaces.
+  // The first workspace accepts kDemoToken. User ids must be unique across workspaces. Port 0
+  // selects a free port.
   [[nodiscard]] static crdt::Result<std::unique_ptr<DemoSlack>> open(
-      const std::vector<std::string>& teams = {Workspace::kTeam});
+      const std::vector<std::string>& teams = {Workspace::kTeam}, std::uint16_t port = 0);
   ~DemoSlack();
 
   DemoSlack(const DemoSlack&) = delete;
@@ -43,6 +46,14 @@ class DemoSlack {
 
   // Runs `action` on a workspace between two requests, then sends the events that it caused.
   void with(const std::function<void(Workspace&)>& action, std::size_t workspace = 0);
+
+  // Socket Mode, which accepts kDemoAppToken. While a peer is connected, events go over it.
+  [[nodiscard]] std::size_t socket_connections() const;
+  // Sends the body of a request to the next connected peer. Returns the envelope id, or an empty
+  // string if no peer is connected.
+  [[nodiscard]] std::string send_over_socket(const std::string& body);
+  // The response in an envelope's acknowledgement, which may be empty. Nothing until it arrives.
+  [[nodiscard]] std::optional<std::string> socket_response(const std::string& envelope) const;
 
   // Each later event goes to one of these loopback ports. Until then, events are discarded.
   void send_events_to(const std::vector<std::uint16_t>& ports, const std::string& signing_secret);

@@ -103,8 +103,9 @@ class HttpResponder::Connection : public std::enable_shared_from_this<Connection
   std::string out_;
 };
 
-crdt::Result<std::string> HttpResponder::listen() {
-  auto listening = listen_on(acceptor_.get_executor().context(), "127.0.0.1:0");
+crdt::Result<std::string> HttpResponder::listen(std::uint16_t port) {
+  auto listening =
+      listen_on(acceptor_.get_executor().context(), "127.0.0.1:" + std::to_string(port));
   if (!listening) return listening.error();
   acceptor_ = std::move(*listening);
   accept();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -35,8 +36,8 @@ class HttpResponder {
     takeover_ = std::move(takeover);
   }
 
-  // Starts to accept connections. Returns "127.0.0.1:port".
-  [[nodiscard]] crdt::Result<std::string> listen();
+  // Starts to accept connections. Returns "127.0.0.1:port". Port 0 selects a free one.
+  [[nodiscard]] crdt::Result<std::string> listen(std::uint16_t port = 0);
 
   // Closes all connections and refuses new ones until resume(). The port stays reserved.
   [[nodiscard]] crdt::Result<void> suspend();

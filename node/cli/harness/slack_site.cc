@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "slack/feature/picture.h"
+#include "slack/features.h"
 #include "slack/text/form.h"
 
 namespace node::cli {
@@ -22,6 +23,18 @@ HttpAnswer site_answer(slack::fake::WebReply reply, std::string_view type = "tex
     answer.headers.emplace_back("retry-after", std::to_string(reply.retry_after.count()));
   }
   return answer;
+}
+
+// The value of the X-OAuth-Scopes header.
+std::string scope_header(const slack::fake::TokenGrant& grant) {
+  slack::fake::ScopeSet scopes = grant.scopes;
+  if (scopes.erase("*") > 0) {
+    const slack::Scopes all = slack::app_scopes();
+    for (const std::string_view scope : grant.is_bot() ? all.bot : all.user) scopes.emplace(scope);
+  }
+  std::string list;
+  for (const std::string& scope : scopes) list.append(list.empty() ? "" : ",").append(scope);
+  return list;
 }
 
 }  // namespace
@@ -45,7 +58,13 @@ HttpAnswer SlackSite::answer(crdt::WallTime now, const HttpRequest& request) {
   if (target.starts_with(kApiPath)) {
     const slack::fake::WebCall call{target.substr(kApiPath.size()), request.authorization,
                                     request.content_type, request.body};
-    return site_answer(addressee(now, request).call(now, call), "application/json; charset=utf-8");
+    auto& workspace = addressee(now, request);
+    HttpAnswer answer = site_answer(workspace.call(now, call), "application/json; charset=utf-8");
+    if (call.method != "auth.test") return answer;  // Muster reads the scopes only there.
+    if (const auto grant = workspace.oauth().authenticate(now, request.authorization)) {
+      answer.headers.emplace_back("x-oauth-scopes", scope_header(*grant));
+    }
+    return answer;
   }
   if (target.starts_with("/oauth/v2/authorize?")) return authorize(now, target);
   for (auto& workspace : workspaces_) {

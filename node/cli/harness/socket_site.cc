@@ -5,7 +5,9 @@
 
 #include "slack/fake/core/wire.h"
 #include "slack/inbound/socket_mode.h"
+#include "slack/text/form.h"
 #include "slack/text/json_reader.h"
+#include "slack/text/utf8.h"
 
 namespace node::cli {
 namespace {
@@ -30,8 +32,8 @@ SocketSite::SocketSite(boost::asio::io_context& io, std::string app_token,
   });
 }
 
-crdt::Result<std::string> SocketSite::listen() {
-  auto address = responder_.listen();
+crdt::Result<std::string> SocketSite::listen(std::uint16_t port) {
+  auto address = responder_.listen(port);
   if (address) address_ = *address;
   return address;
 }
@@ -96,6 +98,21 @@ std::string SocketSite::deliver(std::string_view type, nlohmann::json payload, i
   const auto turn = static_cast<std::ptrdiff_t>(envelopes_ % sockets_.size());
   std::next(sockets_.begin(), turn)->second->send(envelope.dump());
   return id;
+}
+
+std::string SocketSite::deliver_body(const std::string& body) {
+  if (body.starts_with('{')) return deliver("events_api", nlohmann::json::parse(body));
+  const auto form = slack::Form::parse(body);
+  if (!form) return "";
+  if (form->has("payload")) {
+    return deliver("interactive", nlohmann::json::parse(form->at("payload")));
+  }
+  nlohmann::json command = nlohmann::json::object();
+  for (const std::string& field : slack::fake::split_list(body, "&")) {
+    const std::string name = field.substr(0, field.find('='));
+    command[name] = slack::to_valid_utf8(form->at(name));
+  }
+  return deliver("slash_commands", std::move(command));
 }
 
 void SocketSite::broadcast(const std::string& text) {

@@ -25,12 +25,15 @@ class SocketSite {
   // `fallback` answers all other URLs, usually through a SlackSite.
   SocketSite(boost::asio::io_context& io, std::string app_token, HttpResponder::Handler fallback);
 
-  // Returns "127.0.0.1:port".
-  [[nodiscard]] crdt::Result<std::string> listen();
+  // Returns "127.0.0.1:port". Port 0 selects a free one.
+  [[nodiscard]] crdt::Result<std::string> listen(std::uint16_t port = 0);
+  [[nodiscard]] HttpResponder& responder() { return responder_; }
 
   // Sends an envelope over the next connection in turn, and returns its id. `retry_attempt` applies
   // to events. Returns "" if there is no connection.
   std::string deliver(std::string_view type, nlohmann::json payload, int retry_attempt = 0);
+  // Like deliver(), for the body of the HTTP request that Slack would otherwise send.
+  std::string deliver_body(const std::string& body);
   // Sends a message over every connection.
   void broadcast(const std::string& text);
   // Announces the end of every connection, which stays open until its client or drop() closes it.

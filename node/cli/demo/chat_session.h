@@ -1,0 +1,105 @@
+// The lines of a prompt that act as a user of the fake Slack, however its requests reach a peer.
+// The state is who types, in which channel, and the last answer.
+#pragma once
+
+#include <chrono>
+#include <functional>
+#include <ostream>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/base/result.h"
+#include "node/cli/common/mrkdwn_text.h"
+#include "node/cli/demo/chat.h"
+#include "node/cli/demo/line.h"
+#include "node/cli/demo/people.h"
+#include "node/cli/demo/profiles.h"
+#include "node/cli/demo/slack.h"
+
+namespace node::cli {
+
+class ChatSession {
+ public:
+  static constexpr std::chrono::seconds kBoardWithin{60};  // Covers the wait after a lost post.
+
+  // Sleeps. Returns false if the program is to stop.
+  using Pause = std::function<bool(std::chrono::milliseconds)>;
+
+  ChatSession(const ChatSession&) = delete;
+  ChatSession& operator=(const ChatSession&) = delete;
+  virtual ~ChatSession() = default;
+
+  [[nodiscard]] bool quit() const { return quit_; }
+
+  // "ann #incident: ": who types, and where.
+  [[nodiscard]] std::string prompt() const;
+
+ protected:
+  using View = std::function<std::string(const TextStyle&)>;
+  using Messages = std::vector<slack::fake::ChannelMessage>;
+
+  ChatSession(ChatRoute route, DemoSlack& slack, const DemoProfiles& profiles, std::ostream& out,
+              bool colours, Pause pause);
+
+  // What a hint shows in front of a line for this peer.
+  [[nodiscard]] virtual std::string line_prefix(int peer) const = 0;
+
+  // Call this before each line.
+  void begin_line(const DemoLine& line);
+
+  [[nodiscard]] crdt::Result<void> perform_one(const SlackLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const AgainLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const QuitLine&);
+  [[nodiscard]] crdt::Result<void> perform_one(const SleepLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const AsLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const ChannelLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const LookLine&);
+  [[nodiscard]] crdt::Result<void> perform_one(const ExpectLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const ProfileLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const SubmitLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const PressLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const SayLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const PinLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const DirectLine& line);
+  [[nodiscard]] crdt::Result<void> perform_one(const ChannelsLine&);
+  [[nodiscard]] crdt::Result<void> perform_one(const NothingLine&) { return {}; }
+
+  // Adds the line's user to the current channel and closes any open modal.
+  [[nodiscard]] ChatActor enter_channel(const AddressedLine& line);
+  // What the user sees in the current channel and in the DM with the app.
+  [[nodiscard]] Messages visible_messages(const std::string& user) const;
+  // The app's visible messages that differ from `before`.
+  [[nodiscard]] Messages changed_messages(const std::string& user, const Messages& before) const;
+  // Prints something that can still change. A following `expect` polls it.
+  void watch(View view);
+  void print(std::string_view answer);
+  void say(std::string_view text);
+
+  DemoSlack& slack_;
+  const DemoProfiles& profiles_;
+  DemoChat chat_;
+  std::ostream& out_;
+  Pause pause_;
+  std::string user_ = "ann";
+  std::string last_answer_;  // As text without colours: what `expect` looks at.
+
+ private:
+  void print_answer(const HttpAnswer& answer);
+  // Waits up to three seconds for a modal, a reply or another changed message, and prints it.
+  [[nodiscard]] crdt::Result<void> await_result(int peer, const std::string& user,
+                                                const Messages& before);
+  [[nodiscard]] crdt::Result<void> show_modal(int peer, const std::string& user);
+  [[nodiscard]] std::string draw_modal(const std::string& user, const TextStyle& style) const;
+
+  TextStyle style_;
+  TextStyle plain_;
+  std::string channel_ = kDemoChannel;
+  std::set<std::string> printed_replies_;  // By ts. `channel` leaves these out.
+  std::string last_reply_ts_;
+  View watched_;  // Empty unless the last answer came from watch().
+  bool quit_ = false;
+};
+
+}  // namespace node::cli
