@@ -17,4 +17,9 @@ struct DiskSpace {
 [[nodiscard]] std::uint64_t descriptors_allowed();
 [[nodiscard]] std::uint64_t resident_anonymous_bytes();
 
+// Returns the type of the filesystem that holds `path`, such as "ext4" or "fuse.sshfs", or "" if it
+// is unknown. `path` need not exist yet. `mount_table` is a file in the format of fstab(5).
+[[nodiscard]] std::string filesystem_type_of(const std::string& path,
+                                             const std::string& mount_table = "/proc/self/mounts");
+
 }  // namespace node

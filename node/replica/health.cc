@@ -49,9 +49,8 @@ void Health::tick(const crdt::Now& now) {
   const std::string_view why = why_not_ready(now);
   if (why == std::exchange(logged_not_ready_, why)) return;
   core_.note(Level::kInfo, {},
-             why.empty() ? "ready: load balancers may send requests here"
-                         : "not ready: " + std::string(why) +
-                               "; load balancers are told to look elsewhere");
+             why.empty() ? "ready: /readyz returns 200"
+                         : "not ready: " + std::string(why) + "; /readyz returns 503");
 }
 
 }  // namespace node

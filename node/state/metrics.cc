@@ -2,6 +2,7 @@
 
 #include <cstdlib>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -157,8 +158,9 @@ void add_peers(Exposition& out, const Status& status) {
                [](const PeerStatus& peer) { return peer.lies; });
 }
 
-// Of Counters.
-std::string help_of(std::string_view counter) {
+}  // namespace
+
+std::string counter_help(std::string_view counter) {
   static const std::map<std::string_view, std::string> kHelp{
       {"admin_refused", "Admin requests refused for lack of a valid token."},
       {"changes", "Changes made on this peer."},
@@ -188,8 +190,6 @@ std::string help_of(std::string_view counter) {
   return found == kHelp.end() ? "" : found->second;
 }
 
-}  // namespace
-
 std::string to_prometheus(const Status& status) {
   Exposition out;
   out.add("ready", status.not_ready.empty() ? 1 : 0, "1 while /readyz answers 200.");
@@ -215,7 +215,7 @@ std::string to_prometheus(const Status& status) {
   for (const auto& [name, value] : status.counters) {
     const auto help = status.counter_help.find(name);
     out.add(name + "_total", value,
-            help == status.counter_help.end() ? help_of(name) : help->second);
+            help == status.counter_help.end() ? counter_help(name) : help->second);
   }
   return out.take() + (status.system ? status.system->metrics : "");
 }

@@ -2,8 +2,8 @@
 
 #include <array>
 
-#include "node/core/display_text.h"
-#include "node/state/findings.h"
+#include "node/findings/peers.h"
+#include "node/findings/status.h"
 #include "node/web/embedded.h"
 #include "node/web/sessions.h"
 #include "slack/text/json_reader.h"
@@ -45,22 +45,15 @@ void redirect_to_console(AdminContext& context, const AdminRequest& request) {
 void serve_cluster(AdminContext& context, const AdminRequest& request) {
   const nlohmann::json status =
       slack::parse_json(to_json(context.status())).value_or(nlohmann::json::object());
+  const slack::ClusterView cluster = context.cluster();
+  Findings found = check_reach(cluster.peers - cluster.reachable, cluster.peers - 1);
+  append_findings(found, check_status(status, slack::string_at(status, "software")));
   nlohmann::json findings = nlohmann::json::array();
-  for (const Finding& finding : judge_status(status, slack::string_at(status, "software"))) {
+  for (const Finding& finding : found) {
     findings.push_back({{"name", finding.name},
                         {"what", finding.what},
                         {"todo", finding.todo},
                         {"wrong", finding.wrong}});
-  }
-  // `muster doctor` finds this by dialling the peers itself.
-  if (const slack::ClusterView cluster = context.cluster(); cluster.partitioned()) {
-    findings.push_back({{"name", "peers-unreachable"},
-                        {"what", "this peer cannot reach " +
-                                     plural(cluster.peers - cluster.reachable, "other peer")},
-                        {"todo",
-                         "check that they run and that the network connects them; changes made on "
-                         "each side merge when the links return"},
-                        {"wrong", true}});
   }
   answer(context, request, {{"status", status}, {"findings", std::move(findings)}});
 }

@@ -133,6 +133,18 @@ test("cluster", async () => {
   await checkPage();
 });
 
+// The demo's cluster is static, so its peers cannot be drained. The response is edited instead.
+test("cluster with a drained peer", async () => {
+  const body = await demo.api(1, "GET", "/cluster");
+  body.status.peers.at(-1).member_state = "draining";
+  await tab.page.route("**/api/v1/cluster", (route) => route.fulfill({ json: body }));
+  await tab.go("/cluster");
+  await tab.role("img", /peer-3: Drained/).waitFor();
+  await tab.role("row", /peer-3.*Drained/).waitFor();
+  await checkPage();
+  await tab.page.unroute("**/api/v1/cluster");
+});
+
 test("personas", async () => {
   await tab.go("/personas");
   await tab.sees(`persona ${TAG}`);

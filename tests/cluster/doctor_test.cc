@@ -53,7 +53,8 @@ struct Diagnosis {
   [[nodiscard]] std::string words(const std::string& name) const {
     for (const json& finding : found.value("findings", json::array())) {
       if (finding["name"] == name)
-        return finding["what"].get<std::string>() + ". Do: " + finding["todo"].get<std::string>();
+        return finding["what"].get<std::string>() +
+               ". Action: " + finding["todo"].get<std::string>();
     }
     return {};
   }
@@ -162,7 +163,7 @@ TEST_F(Doctor, OfALinkedPairFindsNothing) {
   EXPECT_EQ(say(a, kSecret, std::chrono::seconds(0)).status, 200);
   const Diagnosis found = examine(a);
   EXPECT_EQ(found.code, 0) << found.text;
-  EXPECT_THAT(found.text, AllOf(HasSubstr("a: nothing is wrong"), HasSubstr("links with 1 peer")));
+  EXPECT_THAT(found.text, AllOf(HasSubstr("a: no problems found"), HasSubstr("links with 1 peer")));
 }
 
 TEST_F(Doctor, FindsAKeyThatNoConfigurationHas) {
@@ -193,7 +194,7 @@ TEST_F(Doctor, FindsThatThePeerDoesNotRunAndHasNoStore) {
   EXPECT_EQ(found.code, 1);
   EXPECT_EQ(found.found["running"], false);
   EXPECT_THAT(found.words("not-running"), HasSubstr("muster serve"));
-  EXPECT_THAT(found.words("no-store"), HasSubstr("the first start makes one"));
+  EXPECT_THAT(found.words("no-store"), HasSubstr("first start creates one"));
 }
 
 TEST_F(Doctor, FindsSecretsThatEverybodyCanRead) {
@@ -253,7 +254,7 @@ TEST_F(Doctor, FindsThatAPeerHasAnotherSigningSecret) {
   start(a);
   Process& second = start(b);
   ASSERT_TRUE(second.read_until("linked with a")) << second.output();
-  for (const auto& [peer, other] : {std::pair(a, "b has"), std::pair(b, "a has")}) {
+  for (const auto& [peer, other] : {std::pair(a, "Peer b has"), std::pair(b, "Peer a has")}) {
     const Diagnosis found = examine(peer);
     EXPECT_EQ(found.code, 1);
     EXPECT_THAT(found.words("different-signing-secrets"),
@@ -325,7 +326,7 @@ TEST_F(Doctor, FindsThatNobodyIsWhereOthersAreToldToReachIt) {
   ASSERT_EQ(first.finish(), 0);
   edit(a, "/peers/address", at((*node::cli::free_loopback_ports(1))[0]));
   start(a);
-  EXPECT_THAT(examine(a).words("wrong-address"), HasSubstr("and there is nobody"));
+  EXPECT_THAT(examine(a).words("wrong-address"), HasSubstr("nothing listens there"));
 }
 
 TEST_F(Doctor, FindsAPeerOfAnotherCluster) {
@@ -374,7 +375,7 @@ TEST_F(Doctor, FindsAPeerThatDoesNotListThisOne) {
   const Diagnosis found = examine(a);
   EXPECT_EQ(found.code, 1);
   EXPECT_THAT(found.words("refused-link"),
-              AllOf(HasSubstr("proves its key"), HasSubstr("b lists this peer")));
+              AllOf(HasSubstr("responds with the right key"), HasSubstr("b lists this peer")));
   EXPECT_THAT(examine(b).words("unknown-peer"),
               AllOf(HasSubstr(to_hex(a.key)), HasSubstr("peers.list")));
 }
@@ -389,7 +390,7 @@ TEST_F(Doctor, FindsADiskWithoutRoom) {
   const Diagnosis found = examine(a);
   EXPECT_EQ(found.code, 1);
   EXPECT_THAT(found.words("full-disk"), HasSubstr("store.disk_reserve_bytes (16.0 TiB)"));
-  EXPECT_THAT(found.words("read-only"), HasSubstr("It goes on by itself"));
+  EXPECT_THAT(found.words("read-only"), HasSubstr("resumes automatically"));
 }
 
 TEST_F(Doctor, FindsThatThereAreTooFewDescriptors) {
@@ -400,7 +401,7 @@ TEST_F(Doctor, FindsThatThereAreTooFewDescriptors) {
   const Diagnosis found = examine(a);
   EXPECT_EQ(found.code, 1);
   EXPECT_THAT(found.words("few-descriptors"),
-              AllOf(HasSubstr("may open 512"), HasSubstr("LimitNOFILE")));
+              AllOf(HasSubstr("may open only 512"), HasSubstr("LimitNOFILE")));
 }
 
 TEST_F(Doctor, NamesTheChangedKeysThatNeedARestart) {
@@ -429,7 +430,7 @@ TEST_F(Doctor, WhatCannotBeLookedAtIsExitCode2) {
   const Peer a = make("a");
   Process no_file({tests::muster_binary(), "doctor", "--config", a.config() + "x"});
   EXPECT_EQ(no_file.finish(), 2);
-  EXPECT_THAT(no_file.output(), HasSubstr("cannot look"));
+  EXPECT_THAT(no_file.output(), HasSubstr("cannot check the peer"));
   start(a);
   write(a.dir / "guessed", "operator.guessed\n");
   Process no_token({tests::muster_binary(), "doctor", "--config", a.config(), "--token-file",

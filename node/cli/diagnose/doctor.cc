@@ -1,475 +1,186 @@
 #include "node/cli/diagnose/doctor.h"
 
-#include <sys/resource.h>
-#include <sys/stat.h>
+#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
-#include <filesystem>
+#include <chrono>
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
-#include <thread>
-#include <vector>
+#include <utility>
 
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/store_place.h"
+#include "node/cli/diagnose/doctor_links.h"
+#include "node/cli/diagnose/doctor_machine.h"
 #include "node/cli/diagnose/doctor_probe.h"
 #include "node/cli/diagnose/doctor_reload.h"
+#include "node/cli/diagnose/doctor_report.h"
 #include "node/cli/diagnose/doctor_slack.h"
 #include "node/cli/diagnose/doctor_socket.h"
 #include "node/cli/diagnose/doctor_webhooks.h"
+#include "node/cli/diagnose/member_states.h"
 #include "node/config/config.h"
-#include "node/config/local_access.h"
+#include "node/core/display_text.h"
 #include "node/core/version.h"
-#include "node/disk/store_reader.h"
-#include "node/os/log.h"
-#include "node/os/system_facts.h"
+#include "node/findings/fields.h"
+#include "node/findings/status.h"
+#include "node/findings/storage.h"
 #include "node/os/text_file.h"
-#include "node/state/findings.h"
 
 namespace node::cli {
 namespace {
 
-using Json = nlohmann::json;
-namespace fs = std::filesystem;
-
-constexpr std::chrono::seconds kProbePatience{3};  // For each peer that is not linked.
-constexpr std::chrono::seconds kSlackPatience{5};
-constexpr std::chrono::milliseconds kLinkAskedEvery{100};
+constexpr std::chrono::seconds kSlackCheckTimeout{5};
+constexpr std::size_t kReportColumnsMax = 100;  // Longer lines are hard to read.
 
 struct DoctorOptions {
   AdminOptions admin;
   bool json = false;
 };
 
-// One look at one peer: what was found, and at what was looked.
+// Finds the peer and runs the checks that apply to it.
 class Examination {
  public:
-  explicit Examination(const DoctorOptions& options) : admin_(options.admin) {}
+  explicit Examination(AdminOptions admin) : admin_(std::move(admin)) {}
 
-  void run() {
-    look_at_config();
-    look_at_files();
-    look_at_slack();
-    look_at_address();
-    look_at_peer();
-    if (status_.is_object()) {
-      look_at_status();
-      take(judge_reload(status_));
-      const std::string data = data_dir_ + "/data.mdb";
-      if (!data_dir_.empty() && ::access(data.c_str(), R_OK) == 0) look_at_store();
-      look_at_links();
-    } else if (!blind_ && !(data_dir_.empty() && !admin_.config.empty())) {
-      look_at_what_is_stopped();  // Without its folder nobody knows whether it is.
-    }
-    std::stable_partition(findings_.begin(), findings_.end(),
-                          [](const Finding& finding) { return finding.wrong; });
+  // Fails if nothing can be said about the peer, for example because it rejects the token.
+  [[nodiscard]] crdt::Result<DoctorReport> run() {
+    if (const auto found = load_configuration(); !found) return found.error();
+    report_.peer = config_ ? config_->replica.name : "this peer";
+    examine_files(config_, data_dir_, report_);
+    if (config_) examine_settings(*config_);
+    if (const auto examined = examine_peer(); !examined) return examined.error();
+    return report_;
   }
-
-  // Why nothing can be said; empty where something can.
-  [[nodiscard]] const std::optional<crdt::Error>& blind() const { return blind_; }
-
-  [[nodiscard]] Json to_json() const {
-    Json found = Json::array();
-    for (const Finding& finding : findings_) {
-      found.push_back({{"name", finding.name},
-                       {"wrong", finding.wrong},
-                       {"what", finding.what},
-                       {"todo", finding.todo}});
-    }
-    return {{"peer", name()},
-            {"running", status_.is_object()},
-            {"healthy", healthy()},
-            {"findings", std::move(found)},
-            {"looked_at", looked_at_}};
-  }
-
-  [[nodiscard]] std::string to_text() const {
-    const auto wrong = std::ranges::count(findings_, true, &Finding::wrong);
-    std::string out =
-        name() + (wrong == 0   ? ": nothing is wrong.\n"
-                  : wrong == 1 ? ": one thing is wrong.\n"
-                               : ": " + std::to_string(wrong) + " things are wrong.\n");
-    for (std::size_t i = 0; i < findings_.size(); ++i) {
-      const Finding& finding = findings_[i];
-      out += "\n" + std::to_string(i + 1) + ". " + finding.name +
-             (finding.wrong ? "" : " (not a fault)") + "\n   " + escape_control(finding.what) +
-             "\n   Do: " + escape_control(finding.todo) + "\n";
-    }
-    out += "\nlooked at: ";
-    for (const std::string& part : looked_at_)
-      out += (&part == looked_at_.data() ? "" : ", ") + part;
-    return out + "\n";
-  }
-
-  [[nodiscard]] bool healthy() const { return std::ranges::none_of(findings_, &Finding::wrong); }
 
  private:
-  [[nodiscard]] std::string name() const {
-    if (status_.is_object() && status_.contains("name") && status_["name"].is_string()) {
-      return escape_control(status_["name"].get<std::string>());
-    }
-    return config_ ? config_->replica.name : "this peer";
-  }
-
-  void find(std::string finding, std::string what, std::string todo) {
-    findings_.push_back({std::move(finding), std::move(what), std::move(todo)});
-  }
-
-  void take(std::vector<Finding> findings) {
-    for (Finding& finding : findings) findings_.push_back(std::move(finding));
-  }
-
-  void look_at_config() {
+  // An invalid configuration is a finding. Only an unreadable one is an error.
+  crdt::Result<void> load_configuration() {
     data_dir_ = admin_.data;
-    const std::string& path = admin_.config;
-    if (path.empty() && data_dir_.empty()) return;
+    const std::string path = admin_.config;
+    if (path.empty() && data_dir_.empty()) return {};
     const auto place = enter_place({path, data_dir_});
-    if (path.empty()) return;
-    if (const auto file = read_text_file(path); !file) {
-      blind_ = file.error();
-      return;
-    }
-    looked_at_.emplace_back("configuration");
-    if (auto config = load_config(path)) {
+    if (path.empty()) return {};
+    if (const auto file = read_text_file(path); !file) return file.error();
+    report_.checked.emplace_back("configuration");
+    auto config = load_config(path);
+    if (config) {
       config_ = std::move(*config);
       data_dir_ = config_->data_dir;
-      return;
-    } else {
-      find("bad-configuration", config.error().message,
-           "correct that. Until then the peer cannot start, and a running peer keeps its old "
-           "settings");
+      return {};
     }
+    report_.add_problem("bad-configuration",
+                        "The configuration is invalid: " + config.error().message,
+                        "Correct it. Until then, the peer cannot start, and a running peer keeps "
+                        "its old settings");
     data_dir_ = place ? place->data_dir : data_dir_of_peer_using(path);
-    if (place || data_dir_.empty()) return;
+    if (place || data_dir_.empty()) return {};
     admin_.data = data_dir_;
     admin_.config.clear();
+    return {};
   }
 
-  void look_at_files() {
-    if (config_) {
-      for (const std::string& warning : config_->warnings) {
-        find("exposed-secret", warning.substr(0, warning.find("; ")),
-             warning.find("; ") == std::string::npos ? "chmod 600 it"
-                                                     : warning.substr(warning.find("; ") + 2));
-      }
+  void examine_settings(const Config& config) {
+    report_.add(check_slack_settings(config));
+    report_.add(examine_app_token(config.slack_api, kSlackCheckTimeout));
+    if (!config.slack_api.token.empty() || !config.slack_api.lacks.empty()) {
+      report_.checked.emplace_back("Slack's Web API");
+      report_.add(examine_slack_api(config.slack_api, kSlackCheckTimeout));
     }
-    if (data_dir_.empty()) return;
-    looked_at_.emplace_back("secrets' permissions");
-    for (const std::string& file :
-         {operator_token_file(data_dir_), reader_token_file(data_dir_), data_dir_ + "/data.mdb"}) {
-      struct stat info {};
-      if (::stat(file.c_str(), &info) != 0 || (info.st_mode & (S_IROTH | S_IWOTH)) == 0) continue;
-      find("exposed-secret", "every user of this machine can read " + file, "chmod 600 " + file);
+    if (!config.replica.gossip.address.empty()) {
+      report_.checked.emplace_back("address");
+      report_.add(examine_address(config.replica.gossip.address));
     }
-    look_at_disk();
   }
 
-  void look_at_slack() {
-    if (config_ && config_->admits_no_workspace()) {
-      find("no-workspace", kNoWorkspaceWarning, "list the workspace ids");
-    }
-    if (config_ && !config_->replica.previous_signing_secret.empty()) {
-      findings_.push_back({"previous-signing-secret",
-                           "the previous signing secret is still accepted",
-                           "remove it when the rotation is complete", false});
-    }
-    if (config_) take(examine_app_token(config_->slack_api, kSlackPatience));
-    if (!config_ || (config_->slack_api.token.empty() && config_->slack_api.lacks.empty())) return;
-    looked_at_.emplace_back("Slack's Web API");
-    take(examine_slack_api(config_->slack_api, kSlackPatience));
-  }
-
-  void look_at_address() {
-    if (!config_ || config_->replica.gossip.address.empty()) return;
-    looked_at_.emplace_back("address");
-    take(examine_address(config_->replica.gossip.address));
-  }
-
-  // By itself where the peer does not say.
-  void look_at_disk() {
-    const DiskSpace disk = disk_space_of(data_dir_);
-    if (disk.bytes == 0) return;
-    looked_at_.emplace_back("disk");
-    disk_ = judge_disk(disk.free_bytes, disk.bytes, config_ ? config_->disk_reserve_bytes : 0,
-                       data_dir_);
-    look_at_put_aside();
-  }
-
-  // Of a store that was damaged, and filled anew.
-  void look_at_put_aside() {
-    std::error_code unknown;
-    std::string files;
-    for (const auto& entry : fs::directory_iterator(data_dir_, unknown)) {
-      const std::string name = entry.path().filename();
-      if (name.starts_with("data.mdb.damaged-")) files += (files.empty() ? "" : ", ") + name;
-    }
-    if (files.empty()) return;
-    find("store-put-aside",
-         "the store was found damaged, put aside in " + data_dir_ + " as " + files +
-             ", and filled anew from the other peers: what only this peer held by then is lost",
-         "look at the disk (dmesg, smartctl -a). Where another peer may have been away at that "
-         "time, have people look at their last tasks; then delete what was put aside");
-  }
-
-  void look_at_peer() {
-    if (blind_) return;
+  crdt::Result<void> examine_peer() {
     auto client = AdminClient::open(admin_);
-    if (!client) {
-      unreached_ = client.error();
-      if (admin_.config.empty() && data_dir_.empty()) blind_ = client.error();
-      return;
-    }
+    if (!client && admin_.config.empty() && data_dir_.empty()) return client.error();
+    if (!client) return examine_silent_peer(client.error().message);
     const auto answer = client->call("GET", "/status");
-    if (!answer) {
-      unreached_ = answer.error();
-    } else if (answer->status != 200) {
-      refused(*client, refusal_in(*answer));
-    } else {
-      status_ = Json::parse(answer->body, nullptr, false);
-      if (!status_.is_object()) refused(*client, crdt::Error("what answers there is no peer"));
-      const auto metrics = client->call("GET", "/metrics");
-      if (metrics) take(judge_socket_mode(metrics->body));
-      const auto webhooks = client->call("GET", "/api/v1/webhooks");
-      if (webhooks) take(judge_webhooks(webhooks->body));
+    if (!answer) return examine_silent_peer(answer.error().message);
+    auto status = nlohmann::json::parse(answer->body, nullptr, false);
+    if (answer->status == 200 && status.is_object()) {
+      add_member_states(*client, status);
+      examine_running_peer(status, *client);
+      return {};
     }
+    // If nothing holds the store's lock, the response did not come from this peer.
+    if (!data_dir_.empty() && holder_of_store(data_dir_).empty()) {
+      return examine_silent_peer("another program responds at " + client->address());
+    }
+    if (answer->status != 200) return refusal_in(*answer);
+    return crdt::Error("the server at " + client->address() + " is not a Muster peer");
   }
 
-  // By this peer, or by somebody who has taken its port meanwhile.
-  void refused(const AdminClient& client, crdt::Error why) {
-    if (data_dir_.empty() || !holder_of_store(data_dir_).empty()) {
-      blind_ = std::move(why);
-    } else {
-      unreached_ = crdt::Error("something else answers at its address " + client.address());
+  crdt::Result<void> examine_silent_peer(const std::string& error) {
+    // If a broken configuration hides data_dir, the peer may well be running.
+    if (!data_dir_.empty() || admin_.config.empty()) {
+      examine_stopped_peer(config_, data_dir_, error, report_);
     }
+    return {};
   }
 
-  void look_at_what_is_stopped() {
-    looked_at_.emplace_back("store");
-    const std::string holder = data_dir_.empty() ? "" : holder_of_store(data_dir_);
-    std::error_code unknown;
-    const bool stored = !data_dir_.empty() && fs::exists(data_dir_ + "/data.mdb", unknown);
-    if (!holder.empty()) {
-      find("locked-store",
-           "the store in " + data_dir_ + " is open in " + holder +
-               ", which does not answer as this peer: " + unreached_.message,
-           "see what it is (ps -p PID). If it is a peer that hangs, stop it; if it is another "
-           "peer's, give each peer a data_dir of its own");
-    } else {
-      find("not-running", "the peer does not run: " + unreached_.message,
-           "start it: muster serve --config FILE (or systemctl start muster); its log says why "
-           "it ended");
+  void examine_running_peer(const nlohmann::json& status, AdminClient& client) {
+    report_.running = true;
+    report_.not_ready = fields::text_at(status, "not_ready");
+    if (status.contains("name")) report_.peer = fields::text_at(status, "name");
+    report_.checked.insert(report_.checked.end(),
+                           {"readiness", "Slack's signatures", "clock", "store", "versions"});
+    if (fields::count_at(fields::child(status, "backup"), "interval_seconds") > 0) {
+      report_.checked.emplace_back("backups");
     }
-    if (!stored && !data_dir_.empty()) {
-      find("no-store", "there is no store in " + data_dir_,
-           "if this peer never ran, nothing: the first start makes one. Else look where its files "
-           "went (is the disk mounted?) before you start it, or restore a backup");
+    report_.add(check_status(status, "muster " + std::string(kVersion)));
+    report_.add(check_reload(status));
+    if (const auto metrics = client.call("GET", "/metrics")) {
+      report_.add(check_socket_mode(metrics->body));
     }
-    if (!data_dir_.empty() && ::access(data_dir_.c_str(), W_OK) != 0 && errno != ENOENT) {
-      find("unwritable-folder",
-           "nothing can be written to " + data_dir_ + ": " + std::strerror(errno),
-           "see how its disk is mounted (findmnt -T), and who owns the folder");
+    if (const auto webhooks = client.call("GET", "/api/v1/webhooks")) {
+      report_.add(check_webhooks(webhooks->body));
     }
-    if (stored && holder.empty()) look_at_store();
-    take(disk_);
-    if (holder.empty()) look_at_ports();
-    look_at_limits();
-  }
-
-  void look_at_store() {
-    const auto store = StoreReader::open(data_dir_);
-    if (!store) {
-      find("bad-store", store.error().message,
-           "where it is damaged, start the peer: one that has others puts it aside and is filled "
-           "by them, a lone one needs muster restore; where this is about permissions, see "
-           "that the folder and all in it belong to the peer's user (chown -R), and look as that "
-           "user or with sudo");
-    } else if (config_) {
-      const auto own = check_peer_of_store((*store)->snapshot().marker(), data_dir_,
-                                           config_->replica.gossip.cluster, config_->replica.name);
-      if (!own) {
-        find("other-store", own.error().message,
-             "put back what was changed: name, peers.cluster or data_dir");
-      }
+    if (config_) {
+      const nlohmann::json& system = fields::child(status, "system");
+      report_.checked.emplace_back("descriptors");
+      report_.add(check_descriptors(fields::count_at(system, "descriptors"),
+                                    fields::count_at(system, "descriptors_max"),
+                                    config_->connections_max));
     }
-  }
-
-  void look_at_ports() {
-    if (!config_) return;
-    looked_at_.emplace_back("ports");
-    for (const std::string& address :
-         {config_->slack_listen, config_->admin_listen, config_->peers_listen}) {
-      const std::string why = why_no_listener(address);
-      if (why.empty()) continue;
-      find("port-taken", why,
-           "see who listens there (ss -ltnp), stop that or give this peer another address");
+    if (!data_dir_.empty() && ::access((data_dir_ + "/data.mdb").c_str(), R_OK) == 0) {
+      examine_store(config_, data_dir_, report_);
     }
-  }
-
-  void look_at_limits() {
-    if (!config_) return;
-    looked_at_.emplace_back("descriptors");
-    rlimit limit{};
-    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
-    take(judge_descriptors(0, limit.rlim_max, config_->connections_max));  // serve takes them all.
-  }
-
-  void look_at_status() {
-    for (const char* part : {"Slack's signatures", "clock", "store", "versions"}) {
-      looked_at_.emplace_back(part);
-    }
-    take(judge_status(status_, "muster " + std::string(kVersion)));
-    const Json system = status_.value("system", Json::object());
-    if (!config_ || !system.contains("descriptors_max")) return;
-    looked_at_.emplace_back("descriptors");
-    take(judge_descriptors(system.value("descriptors", std::uint64_t{0}),
-                           system.value("descriptors_max", std::uint64_t{0}),
-                           config_->connections_max));
-  }
-
-  void look_at_links() {
-    if (status_.value("member_state", "") == "removed") return;  // Nobody links with it.
-    const Json peers = status_.value("peers", Json::array());
-    looked_at_.push_back("links with " + std::to_string(peers.size()) +
-                         (peers.size() == 1 ? " peer" : " peers"));
-    look_at_own_door();
-    for (const Json& peer : peers) {
-      const std::string state = peer.is_object() ? peer.value("state", "") : "linked";
-      if (state == "linked" || state == "relayed") continue;
-      look_at_link(peer);
-    }
-  }
-
-  // What others are told to dial. A way that is barred says nothing: routers may not lead back.
-  void look_at_own_door() {
-    if (!config_ || config_->replica.gossip.address.empty()) return;
-    const gossip::Config& gossip = config_->replica.gossip;
-    const PeerProbe probe = probe_peer(gossip.address, gossip.cluster,
-                                       gossip::public_key_of(gossip.identity), kProbePatience);
-    const bool refused = probe.reached == PeerProbe::Reached::kNobody &&
-                         probe.detail.find(std::strerror(ECONNREFUSED)) != std::string::npos;
-    if (!refused && probe.reached != PeerProbe::Reached::kOtherKey) return;
-    find("wrong-address",
-         "others are told to reach this peer at " + gossip.address + ", and there is " +
-             (refused ? "nobody" : "another peer"),
-         "set peers.address to where peers.listen is reached from the other machines, and restart "
-         "this peer");
-  }
-
-  void look_at_link(const Json& peer) {
-    const std::string name = escape_control(peer.value("name", ""));
-    const std::string address = peer.value("address", "");
-    std::optional<gossip::PublicKey> key;
-    if (const auto told = gossip::public_key_from_hex(peer.value("public_key", ""))) key = *told;
-    const std::string where = name + " at " + escape_control(address);
-    if (!config_ || address.empty()) {
-      return find("unreachable-peer", "there is no link with " + where,
-                  "run the doctor with --config, so that it can try that peer");
-    }
-    const std::string& cluster = config_->replica.gossip.cluster;
-    const PeerProbe probe = probe_peer(address, cluster, key, kProbePatience);
-    if (probe.reached == PeerProbe::Reached::kPeer && links_soon(peer)) return;
-    judge_probe(where, name, probe);
-  }
-
-  // Where one of them has just started, their link is a matter of a moment.
-  [[nodiscard]] bool links_soon(const Json& peer) const {
-    auto client = AdminClient::open(admin_);
-    const auto until = std::chrono::steady_clock::now() + kProbePatience;
-    while (client && std::chrono::steady_clock::now() < until) {
-      const auto status = client->ask("GET", "/status");
-      if (!status) return false;
-      for (const Json& now : status->value("peers", Json::array())) {
-        if (now.value("name", "") == peer.value("name", "") && now.value("state", "") == "linked") {
-          return true;
-        }
-      }
-      std::this_thread::sleep_for(kLinkAskedEvery);
-    }
-    return false;
-  }
-
-  // Where the address of a peer stands, and its key: in the roster, or in each configuration.
-  [[nodiscard]] bool has_roster() const { return !status_.value("member_state", "").empty(); }
-
-  [[nodiscard]] std::string removal_of(const std::string& name) const {
-    return "muster peers remove " + name + " --force --config " + admin_.config +
-           " --operator-key FILE";
-  }
-
-  void judge_probe(const std::string& where, const std::string& name, const PeerProbe& probe) {
-    using Reached = PeerProbe::Reached;
-    const std::string no_link = "there is no link with " + where;
-    switch (probe.reached) {
-      case Reached::kNobody:
-        return find("unreachable-peer", no_link + ": a connection fails: " + probe.detail,
-                    "see that " + name + " runs, that " +
-                        (has_roster() ? "muster peers list" : "peers.list") +
-                        " has its address, and that no firewall lies between" +
-                        (has_roster() ? "; where it never comes back, " + removal_of(name) : ""));
-      case Reached::kSilent:
-        return find(
-            "unreachable-peer", no_link + ": the connection stands, but " + probe.detail,
-            "see what listens there: it is no peer, or one that hangs or cannot store anything "
-            "(muster doctor on its machine says so)");
-      case Reached::kOtherCluster:
-        return find("other-cluster",
-                    no_link + ": what answers there is no peer of cluster \"" +
-                        config_->replica.gossip.cluster + "\" that speaks this version's protocol",
-                    "compare peers.cluster in both configurations and muster --version on both "
-                    "machines, and see that the address is " +
-                        name + "'s");
-      case Reached::kOtherKey:
-        return find("other-key", no_link + ": what answers there has another key, " + probe.detail,
-                    has_roster()
-                        ? "the address leads to another peer, or " + name +
-                              " was set up anew: then it needs a token of its own (muster invite, "
-                              "muster join), and its old entry goes with " +
-                              removal_of(name)
-                        : "if " + name +
-                              " was set up anew, put this key into its public_key in peers.list; "
-                              "else the address leads to another peer");
-      case Reached::kPeer:
-        return find(
-            "refused-link", no_link + ", although it answers there and proves its key",
-            "see that " + name +
-                (has_roster() ? " knows this peer (muster peers list there)"
-                              : " lists this peer with the right public_key") +
-                ", and reaches this one's peers.listen: of two peers, the one with the smaller key "
-                "dials. Where muster doctor there finds a doubled peer, stop the copy");
-    }
+    examine_links(config_, status, client, report_);
   }
 
   AdminOptions admin_;
   std::optional<Config> config_;
-  std::string data_dir_;
-  Json status_;
-  crdt::Error unreached_;
-  std::optional<crdt::Error> blind_;
-  std::vector<Finding> disk_;
-  std::vector<Finding> findings_;
-  std::vector<std::string> looked_at_;
+  std::string data_dir_;  // Empty if unknown.
+  DoctorReport report_;
 };
 
+// Returns 0 unless standard output is a terminal, so that piped findings stay on one line.
+std::size_t report_columns() {
+  winsize size{};
+  if (::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) != 0) return 0;
+  return std::min<std::size_t>(size.ws_col, kReportColumnsMax);
+}
+
 int doctor(const DoctorOptions& options) {
-  Examination examination(options);
-  examination.run();
-  if (examination.blind()) {
-    std::cerr << "muster: cannot look: " << escape_control(examination.blind()->message) << "\n";
-    return kUnusable;
+  const auto report = Examination(options.admin).run();
+  if (!report) {
+    return failed(crdt::Error("cannot check the peer: " + report.error().message), kUnusable);
   }
   if (options.json) {
-    std::cout << examination.to_json().dump(2, ' ', false, Json::error_handler_t::replace) << "\n";
+    std::cout << report->to_json().dump(2, ' ', false, nlohmann::json::error_handler_t::replace)
+              << "\n";
   } else {
-    std::cout << examination.to_text();
+    std::cout << report->to_text(report_columns());
   }
-  return examination.healthy() ? kDone : kFailed;
+  return report->healthy() ? kDone : kFailed;
 }
 
 }  // namespace
@@ -477,14 +188,14 @@ int doctor(const DoctorOptions& options) {
 void add_doctor(CLI::App& app, Action& action) {
   auto options = std::make_shared<DoctorOptions>();
   CLI::App* command =
-      app.add_subcommand("doctor", "find out what is wrong with a peer, and what to do");
+      app.add_subcommand("doctor", "Check a peer for problems and explain how to fix them");
   add_admin_options(*command, options->admin);
-  command->add_flag("--json", options->json, "findings as JSON, for programs");
+  command->add_flag("--json", options->json, "Print the findings as JSON");
   command->footer(
-      "Run it on the peer's machine with --config: then it can look at files and ports and try\n"
-      "the other peers, too. The peer may be stopped.\n"
-      "Exit code 0: nothing is wrong. 1: something is. 2: it could not look.\n"
-      "Example:\n  muster doctor --config /var/lib/muster/config.json");
+      "Run this on the peer's machine, so that it can also check files, ports and connections to\n"
+      "other peers. The peer may be running or stopped.\n"
+      "Exit codes: 0 if there are no problems, 1 if there are, 2 if the check could not run.\n"
+      "Example:\n  sudo muster doctor");
   command->callback([options, &action] {
     require_peer(options->admin);
     action = [options] { return doctor(*options); };

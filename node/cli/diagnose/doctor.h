@@ -1,4 +1,4 @@
-// `muster doctor`: finds out what is wrong with a peer, running or not, and says what to do.
+// `muster doctor`: checks a running or stopped peer, and reports problems with their fixes.
 #pragma once
 
 #include "node/cli/common/command.h"

@@ -72,7 +72,7 @@ crdt::Result<Endpoints> look_up(const std::string& address) {
   const std::string port = std::to_string(parsed->port);
   const int looked_up = ::getaddrinfo(parsed->host.c_str(), port.c_str(), &hints, &found);
   if (looked_up != 0)
-    return crdt::Error("its name is not known: " + std::string(gai_strerror(looked_up)));
+    return crdt::Error("cannot resolve the host name: " + std::string(gai_strerror(looked_up)));
   return Endpoints(found, &::freeaddrinfo);
 }
 
@@ -97,14 +97,14 @@ class Handshaking {
   PeerProbe run(int socket, crdt::Instant deadline) {
     const crdt::Bytes first = channel_.start();
     if (::send(socket, first.data(), first.size(), MSG_NOSIGNAL) < 0) {
-      return {Reached::kSilent, std::strerror(errno)};
+      return {Reached::kSilent, "sending failed: " + std::string(std::strerror(errno))};
     }
     while (!proven_) {
       std::array<char, 4096> bytes{};
-      if (!wait_for(socket, POLLIN, deadline)) return {Reached::kSilent, "no answer in time"};
+      if (!wait_for(socket, POLLIN, deadline)) return {Reached::kSilent, "the handshake timed out"};
       const ssize_t count = ::recv(socket, bytes.data(), bytes.size(), 0);
       if (count < 0 && (errno == EAGAIN || errno == EINTR)) continue;
-      if (count <= 0) return {Reached::kSilent, "it closed the connection at once"};
+      if (count <= 0) return {Reached::kSilent, "the connection was closed at once"};
       const auto received = channel_.receive({bytes.data(), static_cast<std::size_t>(count)});
       if (!received && !proven_) return {Reached::kOtherCluster, received.error().message};
     }
@@ -155,18 +155,18 @@ std::string holder_of_store(const std::string& dir) {
   return pid.empty() ? "another process" : "process " + pid;
 }
 
-std::vector<Finding> examine_address(const std::string& address) {
+Findings examine_address(const std::string& address) {
   if (look_up(address)) return {};
   return {{"unknown-address",
-           "this machine cannot look up the name in " + address +
-               ", and where others cannot either, no peer finds this one",
-           "put an address that they know into peers.address of its configuration, and restart it "
-           "if it runs"}};
+           "This machine cannot resolve the host name in " + address +
+               ". If the other peers cannot either, they cannot connect to this one",
+           "Set peers.address to an address that they can resolve, and restart the peer if it is "
+           "running"}};
 }
 
 void warn_of_address(const std::string& address) {
   for (const Finding& finding : examine_address(address)) {
-    std::cerr << "\n" << finding.what << ": " << finding.todo << "\n";
+    std::cerr << "\n" << finding.what << ". " << finding.todo << ".\n";
   }
 }
 

@@ -18,22 +18,22 @@ nlohmann::json reload_status_in(const nlohmann::json& status) {
 
 }  // namespace
 
-std::vector<Finding> judge_reload(const nlohmann::json& status) {
+Findings check_reload(const nlohmann::json& status) {
   const nlohmann::json config = reload_status_in(status);
-  std::vector<Finding> findings;
+  Findings findings;
   if (const std::string error = config.value("error", ""); !error.empty()) {
     findings.push_back(
         {"failed-reload",
-         "the running peer keeps its old settings, because the reload failed: " + error,
-         "correct or revert the change; the peer then reloads automatically. Do not "
+         "The running peer keeps its old settings, because the reload failed: " + error,
+         "Correct or revert the change; the peer then reloads automatically. Do not "
          "restart it before that, because it would not start"});
   }
   const auto keys = config.value("restart_needed", std::vector<std::string>());
   if (!keys.empty()) {
     findings.push_back(
         {"changed-since-start",
-         "the running peer keeps the old value of these changed keys: " + boost::join(keys, ", "),
-         "restart it, or revert the change", false});
+         "The running peer keeps the old value of these changed keys: " + boost::join(keys, ", "),
+         "Restart the peer, or revert the change", false});
   }
   return findings;
 }

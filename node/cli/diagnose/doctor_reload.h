@@ -3,14 +3,13 @@
 
 #include <nlohmann/json_fwd.hpp>
 #include <string>
-#include <vector>
 
-#include "node/state/findings.h"
+#include "node/findings/finding.h"
 
 namespace node::cli {
 
 // Returns the findings in the "config" object of a running peer's status.
-[[nodiscard]] std::vector<Finding> judge_reload(const nlohmann::json& status);
+[[nodiscard]] Findings check_reload(const nlohmann::json& status);
 
 // For a configuration that is too broken to name its data_dir. Returns the directory that
 // `muster init` would have chosen if a peer runs there with this file, and otherwise "".

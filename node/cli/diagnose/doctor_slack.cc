@@ -12,56 +12,70 @@ namespace node::cli {
 namespace {
 
 constexpr const char* kWhereTokensAre =
-    "\"OAuth & Permissions\" > \"Bot User OAuth Token\" of your app at api.slack.com";
+    "\"OAuth & Permissions\" > \"Bot User OAuth Token\" from the app's page at api.slack.com";
 
-std::vector<Finding> unreachable(const std::string& url, const std::string& why) {
+Findings unreachable(const std::string& url, const std::string& why) {
   return {{"unreachable-slack",
-           "Slack's Web API at " + url + " does not answer: " + escape_control(why) +
-               ". Until it does, boards in channels stay as they are",
-           "see that this machine may connect to it (firewall, DNS) and that its list of "
-           "certificates is there (apt install ca-certificates); nothing needs a restart"}};
+           "The Slack Web API at " + url +
+               " is unreachable, so boards are not updated: " + escape_control(why),
+           "Check the firewall, DNS and slack.proxy, and that CA certificates are installed (apt "
+           "install ca-certificates). The peer retries automatically"}};
 }
 
-std::vector<Finding> judge(const std::string& url, const ApiAnswer& answer) {
+Findings check_auth_test(const std::string& url, const ApiAnswer& answer) {
   const auto said = nlohmann::json::parse(answer.body, nullptr, false);
   if (!said.is_object() || !said.contains("ok")) {
     return unreachable(
-        url, "what answers there is not Slack (status " + std::to_string(answer.status) + ")");
+        url, "the response is not from Slack (HTTP " + std::to_string(answer.status) + ")");
   }
   const auto error = said.find("error");
   if (said["ok"] == true || answer.status == 429) return {};
   const std::string word = error != said.end() && error->is_string() ? *error : "no reason";
   return {{"refused-token",
            "Slack refuses this peer's bot token (" + escape_control(word) +
-               "), so no channel gets a board",
-           std::string("copy ") + kWhereTokensAre +
-               " into the file or variable that slack.bot_token_file or bot_token_env names, on "
-               "every peer. A peer reloads a file automatically; a variable needs a restart"}};
+               "), so channels get no board",
+           std::string("Copy ") + kWhereTokensAre +
+               " to slack.bot_token_file or bot_token_env on every peer. A file is reloaded "
+               "automatically; a variable needs a restart"}};
 }
 
 }  // namespace
 
-std::vector<Finding> examine_slack_api(const SlackApiConfig& api,
-                                       std::chrono::milliseconds patience) {
+Findings check_slack_settings(const Config& config) {
+  Findings findings;
+  if (config.admits_no_workspace()) {
+    findings.push_back({"no-workspace",
+                        "No workspace may install the app, because slack.workspaces is empty and "
+                        "there is no bot token",
+                        "List the workspace ids in slack.workspaces"});
+  }
+  if (!config.replica.previous_signing_secret.empty()) {
+    findings.push_back({"previous-signing-secret", "The previous signing secret is still accepted",
+                        "Remove it from the configuration when the rotation is complete", false});
+  }
+  return findings;
+}
+
+Findings examine_slack_api(const SlackApiConfig& api, std::chrono::milliseconds patience) {
   if (!api.lacks.empty()) {
-    return {{"no-bot-token", api.lacks + ", so no channel gets a board",
-             std::string("copy ") + kWhereTokensAre +
-                 " there (chmod 600 a file) and restart this peer; who wants no boards takes "
-                 "slack.bot_token_file out of the configuration",
+    return {{"no-bot-token", "Channels get no board without a bot token: " + api.lacks,
+             std::string("Copy ") + kWhereTokensAre +
+                 " to that file or variable, and restart the peer. To run without boards, remove "
+                 "slack.bot_token_file or bot_token_env",
              false}};
   }
   if (api.token.empty()) return {};
   boost::asio::io_context io(1);
-  std::vector<Finding> findings;
-  const auto judged = [&](const ApiAnswer& answer, std::string_view why_lost) {
-    findings =
-        answer.status == 0 ? unreachable(api.url, std::string(why_lost)) : judge(api.url, answer);
-    io.stop();  // The connection would be kept.
+  Findings findings;
+  const auto on_answer = [&](const ApiAnswer& answer, std::string_view why_lost) {
+    findings = answer.status == 0 ? unreachable(api.url, std::string(why_lost))
+                                  : check_auth_test(api.url, answer);
+    io.stop();  // Otherwise the idle connection keeps the loop running.
   };
   SlackClient::Options options;
   options.api = api;
   options.timeout = patience;
-  const auto client = SlackClient::open(io, options, judged);
+  const auto client = SlackClient::open(io, options, on_answer);
   if (!client) return unreachable(api.url, client.error().message);
   (*client)->call({{1}, "", "auth.test", "{}"});
   io.run();

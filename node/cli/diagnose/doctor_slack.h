@@ -1,19 +1,18 @@
-// What `muster doctor` finds about this peer's calls of Slack: no token, none that Slack takes, or
-// no way there.
-//
-// Shape    calls auth.test, which changes nothing and says whose the token is.
-// Thread   one; blocking, within the given time.
+// The checks of `muster doctor` that concern the Slack app's settings and the bot token.
 #pragma once
 
 #include <chrono>
-#include <vector>
 
+#include "node/config/config.h"
+#include "node/findings/finding.h"
 #include "node/net/slack_api_config.h"
-#include "node/state/findings.h"
 
 namespace node::cli {
 
-[[nodiscard]] std::vector<Finding> examine_slack_api(const SlackApiConfig& api,
-                                                     std::chrono::milliseconds patience);
+[[nodiscard]] Findings check_slack_settings(const Config& config);
+
+// Tests the bot token with auth.test, which changes nothing. Blocks for at most `patience`.
+[[nodiscard]] Findings examine_slack_api(const SlackApiConfig& api,
+                                         std::chrono::milliseconds patience);
 
 }  // namespace node::cli

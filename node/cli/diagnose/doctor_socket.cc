@@ -10,25 +10,23 @@ namespace node::cli {
 namespace {
 
 constexpr const char* kReplaceAppToken =
-    "create a token with the scope connections:write under \"Basic Information\" > \"App-Level "
+    "Create a token with the scope connections:write under \"Basic Information\" > \"App-Level "
     "Tokens\" of your app, and put it where slack.app_token_file or app_token_env points. The "
     "peer reloads a file automatically; a variable needs a restart";
 constexpr const char* kCheckSocketRoute =
-    "check that this machine can reach Slack, and that any firewall or slack.proxy allows "
+    "Check that this machine can reach Slack, and that any firewall or slack.proxy allows "
     "WebSockets. The peer's log has the details, and it retries automatically";
 
-std::vector<Finding> socket_down(const std::string& why, const std::string& todo,
-                                 bool wrong = true) {
-  return {{"socket-mode-down", "this peer has no Socket Mode connection: " + why, todo, wrong}};
+Findings socket_down(const std::string& why, const std::string& todo, bool wrong = true) {
+  return {{"socket-mode-down", "This peer has no Socket Mode connection: " + why, todo, wrong}};
 }
 
 }  // namespace
 
-std::vector<Finding> examine_app_token(const SlackApiConfig& api,
-                                       std::chrono::milliseconds timeout) {
+Findings examine_app_token(const SlackApiConfig& api, std::chrono::milliseconds timeout) {
   if (api.app_token.empty()) return {};
   boost::asio::io_context io(1);
-  std::vector<Finding> findings;
+  Findings findings;
   const auto on_answer = [&](const ApiAnswer& answer, std::string_view why_lost) {
     io.stop();
     const SocketOffer offer = read_socket_offer(answer, why_lost, api);
@@ -41,31 +39,34 @@ std::vector<Finding> examine_app_token(const SlackApiConfig& api,
                                      "Socket Mode cannot start: " + offer.why, kCheckSocketRoute});
   };
   const auto client = SlackClient::open(io, {.api = api, .timeout = timeout}, on_answer);
-  if (!client) return {{"unreachable-socket-mode", client.error().message, kCheckSocketRoute}};
+  if (!client) {
+    return {{"unreachable-socket-mode", "Socket Mode cannot start: " + client.error().message,
+             kCheckSocketRoute}};
+  }
   (*client)->call(socket_offer_call(api));
   io.run();
   return findings;
 }
 
-std::vector<Finding> judge_socket_mode(std::string_view metrics) {
+Findings check_socket_mode(std::string_view metrics) {
   switch (socket_state_in(metrics).value_or(SocketState::kConnected)) {
     case SocketState::kConnected:
       break;
     case SocketState::kStandby:
-      return socket_down("it is not ready", "see why with `muster status`", false);
+      return socket_down("it is not ready", "Run `muster status` to see why", false);
     case SocketState::kConnecting:
-      return socket_down("it is still connecting", "check again in a few seconds", false);
+      return socket_down("it is still connecting", "Check again in a few seconds", false);
     case SocketState::kUnreachable:
       return socket_down("the last attempt failed", kCheckSocketRoute);
     case SocketState::kRefusedToken:
       return socket_down("Slack refuses its app-level token", kReplaceAppToken);
     case SocketState::kDisabled:
       return socket_down("Socket Mode is turned off in Slack",
-                         "turn it on under \"Socket Mode\" in the app's settings, or remove the "
+                         "Turn it on under \"Socket Mode\" in the app's settings, or remove the "
                          "app-level token from the configuration");
     case SocketState::kTooMany:
       return socket_down("the app has reached Slack's limit of 10 connections",
-                         "give the app-level token to at most 9 peers, so that one connection "
+                         "Give the app-level token to at most 9 peers, so that one connection "
                          "stays free for refreshes");
   }
   return {};

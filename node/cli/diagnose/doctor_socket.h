@@ -3,19 +3,18 @@
 
 #include <chrono>
 #include <string_view>
-#include <vector>
 
+#include "node/findings/finding.h"
 #include "node/net/slack_api_config.h"
-#include "node/state/findings.h"
 
 namespace node::cli {
 
 // Tests the app-level token, if there is one. Blocks for at most `timeout`. The URL that Slack
 // returns is not dialled, so no request can reach this process.
-[[nodiscard]] std::vector<Finding> examine_app_token(const SlackApiConfig& api,
-                                                     std::chrono::milliseconds timeout);
+[[nodiscard]] Findings examine_app_token(const SlackApiConfig& api,
+                                         std::chrono::milliseconds timeout);
 
 // Reports a connection that is down. `metrics` is a running peer's response to /metrics.
-[[nodiscard]] std::vector<Finding> judge_socket_mode(std::string_view metrics);
+[[nodiscard]] Findings check_socket_mode(std::string_view metrics);
 
 }  // namespace node::cli

@@ -7,12 +7,12 @@
 
 namespace node::cli {
 
-std::vector<Finding> judge_webhooks(std::string_view listing) {
-  std::vector<Finding> findings;
+Findings check_webhooks(std::string_view listing) {
+  Findings findings;
   const auto json = nlohmann::json::parse(listing, nullptr, false);
   if (!json.is_object()) return findings;
   for (const auto& webhook : json.value("webhooks", nlohmann::json::array())) {
-    const std::string subject = "the webhook " + escape_control(webhook.value("name", "")) + " (" +
+    const std::string subject = "The webhook " + escape_control(webhook.value("name", "")) + " (" +
                                 escape_control(webhook.value("host", "")) + ")";
     const auto failure = webhook.value("last_failure", nlohmann::json());
     const auto waiting = webhook.value("waiting", std::uint64_t{0});
@@ -20,17 +20,17 @@ std::vector<Finding> judge_webhooks(std::string_view listing) {
     if (failure.is_object() && waiting > 0) {
       findings.push_back({"failing-webhook",
                           subject + " is failing, and " + std::to_string(waiting) +
-                              (waiting == 1 ? " event waits: " : " events wait: ") +
+                              (waiting == 1 ? " event is waiting: " : " events are waiting: ") +
                               escape_control(failure.value("error", "")),
-                          "check the receiver, and this webhook's url and secret in the "
+                          "Check the receiver, and this webhook's url and secret in the "
                           "configuration. Each event is retried for 72 hours"});
     }
     if (given_up > 0) {
       findings.push_back(
           {"lost-webhook-events",
-           subject + " never got " + std::to_string(given_up) +
+           subject + " never received " + std::to_string(given_up) +
                (given_up == 1 ? " event" : " events"),
-           "the peers' logs list them under \"gave up\", and `muster events` can read them again",
+           "Search the peers' logs for \"gave up\", and read the events with `muster events`",
            failure.is_object()});
     }
   }

@@ -34,20 +34,20 @@ bool is_id(const std::string& text) {
 
 crdt::Result<void> check_ids(const SlashCommand& command) {
   const auto refusal = [](const std::string& option, const std::string& text, const char* hint) {
-    return crdt::Error(option + " takes an id in capitals and digits, and \"" + text +
-                       "\" is none; " + hint);
+    return crdt::Error(option + " needs an id of capital letters and digits, not \"" + text +
+                       "\"; " + hint);
   };
   if (!is_id(command.channel_id)) {
     return refusal("--channel", command.channel_id,
-                   "Slack shows it at the end of the channel's details: C012AB3CD");
+                   "find it at the bottom of the channel's details in Slack, such as C012AB3CD");
   }
   if (!is_id(command.user_id)) {
     return refusal("--user", command.user_id,
-                   "Slack shows it under \"Copy member ID\" of a profile: U012AB3CD");
+                   "use \"Copy member ID\" in the user's Slack profile, such as U012AB3CD");
   }
   if (!is_id(command.team_id)) {
     return refusal("--team", command.team_id,
-                   "it is the part of a Slack address in the browser that begins with T");
+                   "it is the part of Slack's URL in the browser that starts with T");
   }
   return {};
 }
@@ -61,7 +61,7 @@ std::string joined(const std::vector<std::string>& words) {
 // "/ir add x" into the command and its text.
 crdt::Result<void> split(const std::string& line, SlashCommand& command) {
   if (!line.starts_with('/') || line.size() < 2) {
-    return crdt::Error("a Slack command starts with a slash, as in '/ir list'");
+    return crdt::Error("the command must start with a slash, as in '/ir list'");
   }
   const std::size_t space = line.find(' ');
   command.command = line.substr(0, space);
@@ -91,11 +91,12 @@ crdt::Result<Prepared> prepare(SlackOptions& options) {
 }
 
 std::string hint(const HttpAnswer& answer) {
-  if (answer.status == 503) return ": try another peer";
+  if (answer.status == 503) return "; try another peer";
   if (answer.status != 401) return "";
   // Only admin addresses answer with JSON then.
-  if (answer.body.starts_with('{')) return ": that is its admin address; --url takes slack.listen";
-  return ": check the secret file and this machine's clock";
+  if (answer.body.starts_with('{'))
+    return "; this is the admin listener, but --url needs the address in slack.listen";
+  return "; check the secret file and this machine's clock";
 }
 
 int slack(SlackOptions& options) {
@@ -103,7 +104,9 @@ int slack(SlackOptions& options) {
   if (!prepared) return failed(prepared.error(), kUnusable);
   const Url& url = prepared->url;
   const auto answer = HttpClient(url.host, url.port, kSlackWaits).call(prepared->call);
-  if (!answer) return failed(crdt::Error(answer.error().message + "; does the peer run?"), kFailed);
+  if (!answer)
+    return failed(crdt::Error(answer.error().message + "; check that the peer is running"),
+                  kFailed);
   if (options.json) {
     std::cout << answer->body << "\n";
   } else {
@@ -121,23 +124,24 @@ void add_slack(CLI::App& app, Action& action) {
   SlashCommand& slash = options->command;
   slash.user_name.clear();
   CLI::App* command =
-      app.add_subcommand("slack", "send one slash command to a peer, signed as Slack would");
-  command->add_option("--url", options->url, "the peer's Slack address, http://host:port")
+      app.add_subcommand("slack", "Send a signed slash command to a peer, as Slack would");
+  command->add_option("--url", options->url, "URL of the peer's Slack listener, http://host:port")
       ->required();
-  command->add_option("--secret-file", options->secret_file, "file with Slack's signing secret")
+  command
+      ->add_option("--secret-file", options->secret_file,
+                   "File that holds the Slack signing secret")
       ->required();
-  command->add_option("--user", slash.user_id, "user id, such as U012AB3CD")->required();
-  command->add_option("--channel", slash.channel_id, "channel id, such as C012AB3CD")->required();
-  command->add_option("--user-name", slash.user_name, "default: the user id");
-  command->add_option("--channel-name", slash.channel_name, "default: incident");
-  command->add_option("--team", slash.team_id,
-                      "workspace id; each has its own channels; default: T0MUSTER, the demo's");
-  command->add_option("--app", slash.api_app_id, "app id; default: A0MUSTER");
-  command->add_option("--trigger", slash.trigger_id, "trigger id; the same again is a retry");
-  command->add_flag("--json", options->json, "print the answer as it came");
+  command->add_option("--user", slash.user_id, "User id, such as U012AB3CD")->required();
+  command->add_option("--channel", slash.channel_id, "Channel id, such as C012AB3CD")->required();
+  command->add_option("--user-name", slash.user_name, "User name (default: the user id)");
+  command->add_option("--channel-name", slash.channel_name, "Channel name (default: incident)");
+  command->add_option("--team", slash.team_id, "Workspace id (default: T0MUSTER, as in the demo)");
+  command->add_option("--app", slash.api_app_id, "App id (default: A0MUSTER)");
+  command->add_option("--trigger", slash.trigger_id, "Trigger id; reuse one to simulate a retry");
+  command->add_flag("--json", options->json, "Print the raw JSON response");
   command
       ->add_option("command", options->words,
-                   "the command as Slack sends it, such as '/ir add disk full <@U012AB3CD>'")
+                   "Command in Slack's format, such as '/ir add disk full <@U012AB3CD>'")
       ->required();
   command->footer(
       "Example:\n  muster slack --url http://127.0.0.1:8080 --secret-file signing-secret \\\n"

@@ -3,10 +3,12 @@
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
+#include <nlohmann/json.hpp>
 #include <string>
 
 #include "node/cli/common/admin_client.h"
-#include "node/cli/common/status_table.h"
+#include "node/cli/diagnose/member_states.h"
+#include "node/cli/diagnose/status_text.h"
 
 namespace node::cli {
 namespace {
@@ -26,9 +28,13 @@ int status(const StatusOptions& options) {
     std::cout << answer->body << "\n";
     return kDone;
   }
-  const auto table = draw_status(answer->body);
-  if (!table) return failed(table.error(), kFailed);
-  std::cout << table->text;
+  auto parsed = nlohmann::json::parse(answer->body, nullptr, false);
+  if (!parsed.is_object()) {
+    return failed(crdt::Error("the server at " + client->address() + " is not a Muster peer"),
+                  kFailed);
+  }
+  add_member_states(*client, parsed);
+  std::cout << status_text(parsed);
   return kDone;
 }
 
@@ -36,10 +42,11 @@ int status(const StatusOptions& options) {
 
 void add_status(CLI::App& app, Action& action) {
   auto options = std::make_shared<StatusOptions>();
-  CLI::App* command = app.add_subcommand("status", "what a peer says of itself and the others");
+  CLI::App* command =
+      app.add_subcommand("status", "Show a peer's readiness, links, replication lag and store");
   add_admin_options(*command, options->admin);
-  command->add_flag("--json", options->json, "print the answer as it came");
-  command->footer("Example:\n  muster status --config /var/lib/muster/config.json");
+  command->add_flag("--json", options->json, "Print all fields as JSON");
+  command->footer("Example:\n  sudo muster status");
   command->callback([options, &action] {
     require_peer(options->admin);
     action = [options] { return status(*options); };

@@ -1,4 +1,4 @@
-// `muster status`: what a node says of itself, as a table or as JSON.
+// `muster status`: prints a running peer's status as text or JSON.
 #pragma once
 
 #include "node/cli/common/command.h"

@@ -90,6 +90,7 @@ export type PeerStatus = {
   name: string;
   address: string;
   state: string;
+  member_state?: string;
   member: string;
   member_for_s: number;
   catching_up: boolean;
@@ -110,6 +111,7 @@ export type Status = {
   name: string;
   software: string;
   ready: boolean;
+  member_state?: string;
   documents: number;
   peers: PeerStatus[];
   boards: Backlog;

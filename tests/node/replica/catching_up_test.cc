@@ -90,7 +90,7 @@ TEST_F(RestoredReplica, ServesOnceOneWholeSessionIsOver) {
   ASSERT_TRUE(cluster.settle());
   EXPECT_EQ(readiness(), "ready\n");
   EXPECT_THAT(cluster.notices(0), IsSupersetOf({HasSubstr("not ready: catching up"),
-                                                HasSubstr("ready: load balancers may send")}));
+                                                HasSubstr("ready: /readyz returns 200")}));
   EXPECT_THAT(cluster.type(0, "list"), AllOf(HasSubstr("disk full"), HasSubstr("cable cut")));
   cluster.type(0, "add third");
   EXPECT_THAT(cluster.type(1, "list"), HasSubstr("third"));

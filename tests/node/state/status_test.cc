@@ -64,6 +64,25 @@ TEST(ReplicaStatus, WhatIsKeptIsSaidAsDatesAndWhoHoldsItUpByName) {
   EXPECT_THAT(metrics, HasSubstr("muster_retention_waits_for_peers 1\n"));
 }
 
+TEST(ReplicaStatus, BackupsAndDrainedPeersAreInTheJsonAndTheMetrics) {
+  Status status = example();
+  status.peers[1].public_key.bytes.fill(1);
+  status.member_states[status.peers[1].public_key] = "draining";
+  status.system.emplace().backup = {3600, 1'700'000'000, "HTTP 403"};
+  const auto json = nlohmann::json::parse(to_json(status));
+  EXPECT_FALSE(json["peers"][0].contains("member_state"));
+  EXPECT_EQ(json["peers"][1]["member_state"], "draining");
+  EXPECT_EQ(json["backup"].dump(),
+            R"({"error":"HTTP 403","interval_seconds":3600,"last_success":1700000000})");
+  const std::string metrics = to_prometheus(status);
+  for (const char* line :
+       {"muster_peer_draining{peer=\"east\"} 0\n", "muster_peer_draining{peer=\"north\"} 1\n",
+        "muster_backup_interval_seconds 3600\n", "muster_backup_failing 1\n",
+        "muster_backup_last_success_timestamp_seconds 1700000000\n"}) {
+    EXPECT_THAT(metrics, HasSubstr(line));
+  }
+}
+
 TEST(ReplicaStatus, WhatWasNotCountedIsLeftOut) {
   Status status = example();
   status.conflicts.reset();

@@ -8,7 +8,7 @@ import { icon } from "../../ui/icons.js";
 import { badge, card, empty, loaded, pageHead, stats, table } from "../../ui/widgets.js";
 import { backlogsOf, backlogView, webhooksView } from "./deliveries.js";
 import { signInsSection } from "./sign_ins.js";
-import { isUnreachable, lagText, linkOf, topologyView } from "./topology.js";
+import { isDrained, isUnreachable, lagText, linkOf, topologyView } from "./topology.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { Cluster, Finding, PeerStatus, Status, Webhook } from "../../api/types.js" */
@@ -49,7 +49,7 @@ function healthView(findings) {
                 h(
                   "p.prose",
                   h("span.visually-hidden", wrong ? "Problem: " : "Note: "),
-                  what.replace(/^th(?=e |is )/, "Th"),
+                  sentence(what),
                 ),
                 h("p.muted.small.prose", sentence(todo)),
                 h("p.muted.mono", name),
@@ -71,6 +71,7 @@ function peerRow(peer) {
         h(
           "div.row",
           badge(tone, label),
+          isDrained(peer) && badge("warning", "Drained"),
           isUnreachable(peer) &&
             h("span.muted.small", `${peer.member} for ${duration(peer.member_for_s)}`),
         ),

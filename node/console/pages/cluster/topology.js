@@ -30,6 +30,9 @@ export function linkOf({ state, member, catching_up }) {
 /** @param {PeerStatus} peer */
 export const isUnreachable = (peer) => linkOf(peer).tone === "danger";
 
+/** @param {PeerStatus | Status} peer */
+export const isDrained = (peer) => peer.member_state === "draining";
+
 /** @param {PeerStatus} peer */
 export function lagText({ lag, lag_seconds }) {
   if (lag === undefined) return "Unknown";
@@ -50,6 +53,16 @@ function nodeView({ x, y, width, name, note, tone }) {
   );
 }
 
+/**
+ * A broken link matters more than a drain, so only a healthy peer is shown as drained.
+ * @param {PeerStatus} peer
+ * @returns {{note: string, tone: Tone}}
+ */
+function stateOf(peer) {
+  const { label, tone, rank } = linkOf(peer);
+  return isDrained(peer) && rank < 2 ? { note: "Drained", tone: "warning" } : { note: label, tone };
+}
+
 /** @param {Status} status */
 export function topologyView(status) {
   const sorted = [...status.peers].sort((a, b) => linkOf(a).rank - linkOf(b).rank);
@@ -62,7 +75,7 @@ export function topologyView(status) {
   const height = topOf(Math.max(peers.length, 1)) + 2;
   const middle = height / 2;
   const bend = nodeWidth + (right - nodeWidth) * (narrow.matches ? 0.35 : 0.6);
-  const summary = peers.map((peer) => `${peer.name}: ${linkOf(peer).label}`).join(", ");
+  const summary = peers.map((peer) => `${peer.name}: ${stateOf(peer).note}`).join(", ");
   return h(
     "figure.card-body",
     h(
@@ -84,7 +97,7 @@ export function topologyView(status) {
           h("text", { x: MARGIN, y: 23 }, "Cut off or down"),
         ),
       peers.map((peer, row) => {
-        const { label, tone } = linkOf(peer);
+        const { tone } = linkOf(peer);
         const y = topOf(row) + ROW_HEIGHT / 2;
         const half = (nodeWidth + bend) / 2;
         const lag = peer.lag ? `${peer.lag.toLocaleString()} behind` : lagText(peer);
@@ -100,7 +113,7 @@ export function topologyView(status) {
             }),
             h("text", { x: right - MARGIN - 4, y: y - 8 }, lag),
           ),
-          nodeView({ x: right, y, width: nodeWidth, name: peer.name, note: label, tone }),
+          nodeView({ x: right, y, width: nodeWidth, name: peer.name, ...stateOf(peer) }),
         );
       }),
       nodeView({
@@ -108,8 +121,8 @@ export function topologyView(status) {
         y: middle,
         width: nodeWidth,
         name: status.name,
-        note: "This peer",
-        tone: "accent",
+        note: isDrained(status) ? "Drained" : "This peer",
+        tone: isDrained(status) ? "warning" : "accent",
       }),
     ),
     sorted.length > peers.length &&

@@ -1,9 +1,14 @@
-#include "node/state/findings.h"
+#include "node/findings/status.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "node/findings/peers.h"
+#include "node/findings/storage.h"
 
 namespace {
 
@@ -11,7 +16,7 @@ using node::Finding;
 using testing::HasSubstr;
 
 std::vector<Finding> findings_of(const char* status) {
-  return node::judge_status(nlohmann::json::parse(status), "muster 0.1.0");
+  return node::check_status(nlohmann::json::parse(status), "muster 0.1.0");
 }
 
 std::vector<std::string> names_of(const char* status) {
@@ -24,7 +29,7 @@ using Names = std::vector<std::string>;
 
 TEST(DoctorFindings, KnowWhereAnOperatorHasPutThePeerInTheRoster) {
   EXPECT_EQ(names_of(R"({"member_state": "active"})"), Names{});
-  EXPECT_EQ(names_of(R"({"member_state": "draining", "not_ready": "draining"})"),
+  EXPECT_EQ(names_of(R"({"member_state": "draining", "not_ready": "draining", "peers": [{}]})"),
             Names{"draining"});
   EXPECT_THAT(findings_of(R"({"member_state": "draining"})").front().todo,
               HasSubstr("muster peers activate"));
@@ -32,7 +37,7 @@ TEST(DoctorFindings, KnowWhereAnOperatorHasPutThePeerInTheRoster) {
   EXPECT_EQ(names_of(R"({"member_state": "removed", "not_ready": "removed"})"), Names{"removed"});
   EXPECT_THAT(findings_of(R"({"member_state": "removed"})").front().todo, HasSubstr("muster join"));
   EXPECT_EQ(names_of(R"({"member_state": "active", "not_ready": "draining"})"), Names{"stopping"});
-  EXPECT_FALSE(findings_of(R"({"member_state": "draining"})").front().wrong) << "it is wanted";
+  EXPECT_FALSE(findings_of(R"({"member_state": "draining"})").back().wrong) << "it is wanted";
 }
 
 TEST(DoctorFindings, CallARestoreARestoreAndCountOneAsOne) {
@@ -40,10 +45,10 @@ TEST(DoctorFindings, CallARestoreARestoreAndCountOneAsOne) {
       R"({"catching_up": "it was restored from a backup of yesterday", "rollbacks_found": 0})");
   ASSERT_EQ(restored.size(), 1U);
   EXPECT_EQ(restored.front().name, "catching-up");
-  EXPECT_THAT(findings_of(R"({"rollbacks_found": 1})").front().what, HasSubstr("once seen"));
+  EXPECT_THAT(findings_of(R"({"rollbacks_found": 1})").front().what, HasSubstr("rolled back"));
   EXPECT_THAT(findings_of(R"({"damage_found": 1, "unreadable": 1})").front().what,
-              HasSubstr("1 stored value had a wrong checksum and was not used; healed: 0; "
-                        "1 document waits for a peer"));
+              HasSubstr("1 stored value failed a checksum (repaired: 0, unrecoverable: 0). "
+                        "Awaiting repair: 1 document"));
 }
 
 TEST(DoctorFindings, SayWhatToDoWhereSlackRefusesABoard) {
@@ -51,9 +56,9 @@ TEST(DoctorFindings, SayWhatToDoWhereSlackRefusesABoard) {
       findings_of(R"({"boards": {"kept": true,)"
                   R"( "refused": {"T1": "invalid_auth", "T1/C1": "not_in_channel"}}})");
   ASSERT_EQ(found.size(), 2U);
-  EXPECT_THAT(found[0].todo, HasSubstr("install the app in that workspace again"));
-  EXPECT_EQ(found[1].what, "Slack refuses the board of T1/C1: not_in_channel");
-  EXPECT_THAT(found[1].todo, HasSubstr("invite the app"));
+  EXPECT_THAT(found[0].todo, HasSubstr("Install the app in that workspace again"));
+  EXPECT_EQ(found[1].what, "Slack refuses board updates for T1/C1: not_in_channel");
+  EXPECT_THAT(found[1].todo, HasSubstr("Invite the app"));
 }
 
 TEST(DoctorFindings, NameTheScopesThatTheBotTokenLacks) {
@@ -61,13 +66,13 @@ TEST(DoctorFindings, NameTheScopesThatTheBotTokenLacks) {
       R"({"boards": {"refused": {"T1": "missing_scope"}, "missing_scopes": ["pins:write"]}})");
   ASSERT_EQ(found.size(), 1U);
   EXPECT_THAT(found[0].what, HasSubstr("lacks pins:write"));
-  EXPECT_THAT(found[0].todo, HasSubstr("add the scope"));
+  EXPECT_THAT(found[0].todo, HasSubstr("Add the scope"));
 }
 
 TEST(DoctorFindings, ReportTheRefusedCallsOfAnyFeature) {
   const auto found = findings_of(R"({"backlogs": {"poll": {"refused": {"T1": "invalid_auth"}}}})");
   ASSERT_EQ(found.size(), 1U);
-  EXPECT_EQ(found[0].what, "Slack refuses poll calls of T1: invalid_auth");
+  EXPECT_EQ(found[0].what, "Slack refuses poll calls for T1: invalid_auth");
 }
 
 nlohmann::json lettered(const std::string& own, const std::string& theirs) {
@@ -77,13 +82,13 @@ nlohmann::json lettered(const std::string& own, const std::string& theirs) {
 
 TEST(DoctorFindings, NameThePeersThatHaveOneLetter) {
   nlohmann::json shared = lettered("b", "b");
-  const auto fixed = node::judge_status(shared, "");
+  const auto fixed = node::check_status(shared, "");
   ASSERT_EQ(fixed.size(), 1U);
   EXPECT_EQ(fixed[0].name, "equal-letters");
   EXPECT_THAT(fixed[0].what, testing::AllOf(HasSubstr("a, b"), HasSubstr("7b-3f2a")));
   EXPECT_THAT(fixed[0].todo, HasSubstr("in its configuration"));
   shared["member_state"] = "active";
-  EXPECT_THAT(node::judge_status(shared, "").front().todo, HasSubstr("muster peers letter"));
+  EXPECT_THAT(node::check_status(shared, "").front().todo, HasSubstr("muster peers letter"));
 }
 
 TEST(DoctorFindings, NameThePeersThatHoldUpForgetting) {
@@ -91,7 +96,8 @@ TEST(DoctorFindings, NameThePeersThatHoldUpForgetting) {
       R"({"retention": {"days": 365, "since": "2026-01-31", "waits_for": ["b", "c"]}})");
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found[0].name, "retention-waits");
-  EXPECT_THAT(found[0].what, testing::AllOf(HasSubstr("365 days"), HasSubstr("b, c may not")));
+  EXPECT_THAT(found[0].what,
+              testing::AllOf(HasSubstr("365 days"), HasSubstr("Peers b, c are unreachable")));
   EXPECT_THAT(found[0].todo, HasSubstr("peers.list"));
   const auto roster =
       findings_of(R"({"member_state": "active", "retention": {"days": 30, "waits_for": ["b"]}})");
@@ -101,7 +107,7 @@ TEST(DoctorFindings, NameThePeersThatHoldUpForgetting) {
 }
 
 TEST(DoctorFindings, SayNothingOfLettersThatDifferOrAreNotKnown) {
-  EXPECT_EQ(node::judge_status(lettered("a", "b"), "").size(), 0U);
+  EXPECT_EQ(node::check_status(lettered("a", "b"), "").size(), 0U);
   EXPECT_EQ(names_of(R"({"name": "a", "peers": [{"name": "b"}]})"), Names{});
 }
 
@@ -114,8 +120,8 @@ TEST(DoctorFindings, NameWhoRunsAnotherVersion) {
                                                 {"name": "c", "software": ""}]})");
   ASSERT_EQ(mixed.size(), 1U);
   EXPECT_EQ(mixed[0].name, "mixed-versions");
-  EXPECT_THAT(mixed[0].what, HasSubstr("this peer is muster 0.1.0, b is muster 0.2.0"));
-  EXPECT_THAT(mixed[0].todo, HasSubstr("upgrade the older one"));
+  EXPECT_THAT(mixed[0].what, HasSubstr("b runs muster 0.2.0, but this peer runs muster 0.1.0"));
+  EXPECT_THAT(mixed[0].todo, HasSubstr("Finish the upgrade"));
 }
 
 TEST(DoctorFindings, NameWhoKeepsRecordsForAnotherTime) {
@@ -124,15 +130,15 @@ TEST(DoctorFindings, NameWhoKeepsRecordsForAnotherTime) {
           {"name": "c", "retention_days": 365}, {"name": "d"}]})");
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found[0].name, "different-retention");
-  EXPECT_THAT(found[0].what,
-              testing::AllOf(HasSubstr("b keeps"), HasSubstr("30 days, this peer for 365 days")));
+  EXPECT_THAT(found[0].what, testing::AllOf(HasSubstr("b keeps"),
+                                            HasSubstr("30 days, and this peer for 365 days")));
 }
 
 TEST(DoctorFindings, SayThatNobodyTellsTheTime) {
   const auto quiet = findings_of(R"({"retention": {"days": 30, "waits_for_slack": true}})");
   ASSERT_EQ(quiet.size(), 1U);
   EXPECT_EQ(quiet[0].name, "retention-waits");
-  EXPECT_THAT(quiet[0].what, HasSubstr("no request of Slack's came here"));
+  EXPECT_THAT(quiet[0].what, HasSubstr("No recent Slack request"));
 }
 
 TEST(DoctorFindings, NameAPeerThatRunsTwice) {
@@ -140,7 +146,7 @@ TEST(DoctorFindings, NameAPeerThatRunsTwice) {
   const auto itself = findings_of(R"({"doubled": true})");
   ASSERT_EQ(itself.size(), 1U);
   EXPECT_EQ(itself[0].name, "doubled-peer");
-  EXPECT_THAT(itself[0].what, HasSubstr("two processes lately had this peer's key"));
+  EXPECT_THAT(itself[0].what, HasSubstr("identity key of this peer"));
 }
 
 // Of two peers one listed the other, and the other nobody: there doctor found nothing.
@@ -161,7 +167,7 @@ TEST(DoctorFindings, NameWhomItsClusterKnowsByAnotherName) {
       findings_of(R"({"name": "hugo", "member_state": "active", "member_name": "h"})");
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found[0].name, "other-name");
-  EXPECT_THAT(found[0].what, HasSubstr("calls it hugo, and its cluster knows it as h"));
+  EXPECT_THAT(found[0].what, HasSubstr("this peer hugo, but it joined the cluster as h"));
   EXPECT_THAT(found[0].todo, HasSubstr("data_dir"));
 }
 
@@ -174,12 +180,76 @@ TEST(DoctorFindings, NameAPeerThatLagsForLong) {
   const auto late = findings_of(R"({"peers": [{"name": "b", "lag": 7, "lag_seconds": 31}]})");
   ASSERT_EQ(late.size(), 1U);
   EXPECT_EQ(late[0].name, "stale-peer");
-  EXPECT_THAT(late[0].what, HasSubstr("b has lacked 7 changes for 31 s"));
+  EXPECT_THAT(late[0].what, HasSubstr("b is 7 changes behind, and has lagged for 31 s"));
   EXPECT_EQ(names_of(R"({"peers": [{"name": "b", "lag": 7, "lag_seconds": 30}]})"), Names{});
+  EXPECT_EQ(names_of(R"({"peers": [{"state": "down", "lag": 7, "lag_seconds": 99}]})"), Names{});
 }
 
 TEST(DoctorFindings, NameAPeerThatLies) {
   EXPECT_EQ(names_of(R"({"peers": [{"name": "b", "lies": 2}]})"), Names{"lying-peer"});
+}
+
+TEST(DoctorFindings, ExplainEveryReasonForWhichAPeerIsNotReady) {
+  EXPECT_EQ(names_of(R"({"not_ready": "starting"})"), Names{"starting"});
+  EXPECT_EQ(names_of(R"({"not_ready": "read-only", "read_only": true})"), Names{"read-only"});
+  EXPECT_EQ(names_of(R"({"not_ready": "catching up", "catching_up": "x"})"), Names{"catching-up"});
+  EXPECT_EQ(names_of(R"({"not_ready": "damaged", "unreadable": 1})"), Names{"damaged-values"});
+  EXPECT_EQ(names_of(R"({"not_ready": "clock", "clock_ahead_ms": -61000})"), Names{"skewed-clock"});
+  EXPECT_EQ(names_of(R"({"not_ready": "of a later version"})"), Names{"not-ready"});
+}
+
+TEST(DoctorFindings, ReportADrainAsAProblemOnlyIfNoOtherPeerCanServe) {
+  const auto beside = [](const std::string& other) {
+    const std::string status =
+        R"({"name": "a", "member_state": "draining", "not_ready": "draining", "peers": [)";
+    return names_of((status + other + "]}").c_str());
+  };
+  EXPECT_EQ(beside(R"({"state": "linked", "member_state": "active"})"), Names{"draining"});
+  EXPECT_EQ(beside(R"({"state": "relayed", "member_state": "active"})"), Names{"draining"});
+  for (const char* other : {"", R"({"state": "linked", "member_state": "draining"})",
+                            R"({"state": "linked", "member_state": "joining"})",
+                            R"({"state": "linked", "member_state": "active", "catching_up": true})",
+                            R"({"state": "down", "member_state": "active"})"}) {
+    EXPECT_EQ(beside(other).at(0), "no-active-peer") << other;
+  }
+  EXPECT_EQ(names_of(R"({"member_state": "active", "peers": [{"member_state": "draining"}]})"),
+            Names{"drained-peer"});
+}
+
+TEST(DoctorFindings, SuggestSeedsWhenPeersAreUnreachable) {
+  EXPECT_EQ(node::check_reach(0, 0).size(), 0U);
+  EXPECT_THAT(node::check_reach(1, 2).at(0).what, HasSubstr("1 of 2 other peers"));
+  EXPECT_THAT(node::check_reach(2, 2).at(0).what, HasSubstr("any other peer"));
+  EXPECT_THAT(node::check_reach(2, 2).at(0).todo, HasSubstr("peers.seeds"));
+}
+
+TEST(DoctorFindings, ReportFailingAndOverdueBackups) {
+  const auto with_backup = [](const std::string& backup, int uptime = 60) {
+    const std::string status = R"({"time": 100000, "uptime_seconds": )" + std::to_string(uptime);
+    return names_of((status + R"(, "backup": {)" + backup + "}}").c_str());
+  };
+  EXPECT_EQ(with_backup(R"("interval_seconds": 0)", 99'999), Names{});
+  EXPECT_EQ(with_backup(R"("interval_seconds": 3600, "last_success": 92500)"), Names{});
+  EXPECT_EQ(with_backup(R"("interval_seconds": 3600, "last_success": 100100)"), Names{});
+  EXPECT_EQ(with_backup(R"("interval_seconds": 3600, "last_success": 92499)"),
+            Names{"overdue-backup"});
+  EXPECT_EQ(with_backup(R"("interval_seconds": 3600)"), Names{});
+  EXPECT_EQ(with_backup(R"("interval_seconds": 3600)", 7501), Names{"overdue-backup"});
+  EXPECT_EQ(with_backup(R"("interval_seconds": 3600, "error": "HTTP 403")"),
+            Names{"failing-backup"});
+}
+
+TEST(DoctorFindings, WarnOfNetworkFilesystemsOnly) {
+  for (const char* type : {"nfs", "nfs4", "cifs", "smb3", "ceph", "fuse.ceph-fuse", "9p",
+                           "fuse.glusterfs", "fuse.sshfs", "lustre"}) {
+    const auto found = node::check_filesystem(type, "/data");
+    ASSERT_EQ(found.size(), 1U) << type;
+    EXPECT_EQ(found[0].name, "network-filesystem");
+    EXPECT_THAT(found[0].what, HasSubstr(type));
+  }
+  for (const char* type : {"", "ext4", "xfs", "zfs", "overlay", "fuse.fuse-overlayfs", "fuse."}) {
+    EXPECT_EQ(node::check_filesystem(type, "/data").size(), 0U) << type;
+  }
 }
 
 }  // namespace

@@ -1,0 +1,124 @@
+#include "node/findings/peers.h"
+
+#include <cstdint>
+#include <map>
+
+#include "node/core/display_text.h"
+#include "node/findings/fields.h"
+
+namespace node {
+namespace {
+
+constexpr std::uint64_t kLagSecondsMax = 30;  // A linked peer normally lags by milliseconds.
+
+Finding duplicate_identity(const std::string& owner) {
+  return {"doubled-peer",
+          "Two processes recently used the identity key of " + owner +
+              ", and keep breaking each other's links",
+          "Find the copy, such as a cloned machine or a copied directory, and stop it. To make it "
+          "a separate peer, use `muster invite` and `muster join` with an empty directory"};
+}
+
+Finding unknown_key(const std::string& key, bool roster) {
+  return {"unknown-peer", "This peer refuses links from a key that belongs to no member: " + key,
+          std::string("If it is one of your peers, ") +
+              (roster ? "run `muster invite` here, then `muster join` there with an empty directory"
+                      : "add it to peers.list with that public_key, and restart this peer") +
+              ". Otherwise, allow only peers to connect to peers.listen"};
+}
+
+void add_own_identity(const nlohmann::json& status, Findings& findings) {
+  if (fields::true_at(status, "doubled")) findings.push_back(duplicate_identity("this peer"));
+  if (const std::string known = fields::text_at(status, "member_name"); !known.empty()) {
+    findings.push_back({"other-name",
+                        "The configuration names this peer " + fields::text_at(status, "name") +
+                            ", but it joined the cluster as " + known + ". Peers cannot be renamed",
+                        "Set name back to \"" + known +
+                            "\" and restart the peer. If you also changed data_dir, change it "
+                            "back, because the old store may hold unreplicated changes"});
+  }
+  if (const std::string key = fields::text_at(status, "stranger"); !key.empty()) {
+    findings.push_back(unknown_key(key, fields::has_roster(status)));
+  }
+}
+
+void add_other_peer(const nlohmann::json& peer, const std::string& own_software,
+                    Findings& findings) {
+  const std::string name = fields::text_at(peer, "name");
+  const std::string software = fields::text_at(peer, "software");
+  if (!software.empty() && !own_software.empty() && software != own_software) {
+    findings.push_back(
+        {"mixed-versions",
+         "Peer " + name + " runs " + software + ", but this peer runs " + own_software,
+         "Finish the upgrade, so that all peers run the same version"});
+  }
+  if (const std::uint64_t violations = fields::count_at(peer, "lies"); violations > 0) {
+    findings.push_back({"lying-peer",
+                        "Peer " + name + " sent " + plural(violations, "invalid message") +
+                            ", which this peer rejected",
+                        "See \"Recently rejected\" in `muster status`. Check the clocks and "
+                        "versions of both peers. If you do not control that peer, remove it"});
+  }
+  if (fields::true_at(peer, "doubled")) findings.push_back(duplicate_identity("peer " + name));
+  // An unlinked peer always lags. It is reported as unreachable instead.
+  const std::uint64_t age = fields::count_at(peer, "lag_seconds");
+  if (age > kLagSecondsMax && !fields::is_unlinked(peer)) {
+    findings.push_back({"stale-peer",
+                        "Peer " + name + " is " + plural(fields::count_at(peer, "lag"), "change") +
+                            " behind, and has lagged for " + fields::seconds_text(age),
+                        "Check its disk, its CPU load and the network. No changes are lost"});
+  }
+}
+
+Finding shared_letter(const std::string& letter, const fields::Names& names, bool roster) {
+  return {"equal-letters",
+          "Peers " + fields::comma_list(names) + " share the task-number suffix " + letter +
+              ". Tasks that they create at the same time get long labels such as 7" + letter +
+              "-3f2a",
+          roster ? "Give each a different letter with `muster peers letter PEER LETTER`"
+                 : "Give each a different \"letter\" in its configuration, and restart it"};
+}
+
+void add_shared_letters(const nlohmann::json& status, Findings& findings) {
+  std::map<std::string, fields::Names> by_letter;
+  by_letter[fields::text_at(status, "letter")].push_back(fields::text_at(status, "name"));
+  for (const nlohmann::json& peer : fields::child(status, "peers")) {
+    by_letter[fields::text_at(peer, "letter")].push_back(fields::text_at(peer, "name"));
+  }
+  for (const auto& [letter, names] : by_letter) {
+    if (letter.empty() || names.size() < 2) continue;
+    findings.push_back(shared_letter(letter, names, fields::has_roster(status)));
+  }
+}
+
+}  // namespace
+
+Findings check_peers(const nlohmann::json& status, const std::string& software) {
+  Findings findings;
+  add_own_identity(status, findings);
+  const std::string running = fields::text_at(status, "software");
+  if (!running.empty() && running != software) {
+    findings.push_back({"old-process",
+                        "The running peer is " + running + ", but this program is " + software,
+                        "Restart the peers one at a time to load the installed version"});
+  }
+  for (const nlohmann::json& peer : fields::child(status, "peers")) {
+    add_other_peer(peer, running, findings);
+  }
+  add_shared_letters(status, findings);
+  return findings;
+}
+
+Findings check_reach(std::size_t unreachable, std::size_t others) {
+  if (unreachable == 0) return {};
+  return {{"peers-unreachable",
+           unreachable == others
+               ? "This peer cannot reach any other peer. Changes made here are not replicated "
+                 "until a link returns"
+               : "This peer cannot reach " + std::to_string(unreachable) + " of " +
+                     plural(others, "other peer") + ". Changes merge when the links return",
+           "Check that the other peers are running and that the network connects them. If the "
+           "peers have moved to new addresses, add a current address to peers.seeds"}};
+}
+
+}  // namespace node

@@ -1,0 +1,36 @@
+// The current `muster status` and `muster doctor` work against peers that run the release.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "node/cli/demo/slack.h"
+#include "tests/support/deployment.h"
+#include "tests/upgrade/release.h"
+
+namespace tests {
+namespace {
+
+TEST(ReleasedPeers, AreDiagnosedAsDrainedByTheCurrentProgram) {
+  using testing::HasSubstr;
+  const auto slack = node::cli::DemoSlack::open().value();
+  const Deployment cluster(
+      {.api_url = slack->url(), .bot_token = node::cli::kDemoToken, .binary = released_binary()});
+  ASSERT_TRUE(poll_until([&] { return cluster.converged(); })) << cluster.logs();
+  const auto output_of = [&](const std::string& command) {
+    Process process({muster_binary(), command, "--config", cluster.config(0)});
+    const int code = process.finish();
+    return process.output() + "exit " + std::to_string(code);
+  };
+  EXPECT_THAT(output_of("doctor"), HasSubstr("links with 2 peers"));
+  for (const char* name : {"a", "b", "c"}) {
+    checked_output({released_binary(), "peers", "drain", name, "--config", cluster.config(0),
+                    "--operator-key", cluster.dir(0) + "/../operator/operator.key"});
+  }
+  EXPECT_THAT(output_of("status"), HasSubstr("Peers a, b, c are drained"));
+  EXPECT_THAT(output_of("doctor"),
+              testing::AllOf(HasSubstr("Every peer is drained"), testing::EndsWith("exit 1")));
+}
+
+}  // namespace
+}  // namespace tests
