@@ -36,12 +36,14 @@
 #include "node/cli/data/import.h"
 #include "node/cli/data/restore.h"
 #include "node/cli/demo/demo.h"
+#include "node/cli/demo/fake_slack.h"
 #include "node/cli/diagnose/doctor.h"
 #include "node/cli/diagnose/slack.h"
 #include "node/cli/diagnose/status.h"
 #include "node/cli/incident/ir.h"
 #include "node/cli/models/apply.h"
 #include "node/cli/models/models.h"
+#include "node/cli/setup/setup.h"
 #include "node/config/reader.h"
 #include "node/core/version.h"
 #include "node/picture/worker.h"
@@ -91,8 +93,9 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
     }
   };
   using namespace node::cli;
-  group("Try it", {add_demo, add_slack, add_bench});
-  group("Run a peer", {add_init, add_join, add_bootstrap, add_serve, add_status, add_doctor});
+  group("Try it", {add_demo, add_fake_slack, add_slack, add_bench});
+  group("Run a peer",
+        {add_setup, add_init, add_join, add_bootstrap, add_serve, add_status, add_doctor});
   group("Run a cluster", {add_invite, add_peers, add_admins, add_sign_ins, add_config, add_forget});
   group("Manage the Slack app", {add_manifest, add_onboard, add_personas});
   group("Work with incidents", {add_ir, add_apply, add_models, add_replay, add_events});

@@ -9,6 +9,7 @@
 
 #include "node/config/base_url.h"
 #include "node/config/files.h"
+#include "node/config/member_secrets.h"
 #include "node/config/reader.h"
 #include "node/config/sections.h"
 #include "node/net/host_port.h"
@@ -200,12 +201,7 @@ class Loader {
 
 }  // namespace
 
-std::string Config::member_secrets() const {
-  std::string lines = replica.signing_secret;
-  if (!slack_api.token.empty() || !slack_api.app_token.empty()) lines += '\n' + slack_api.token;
-  if (!slack_api.app_token.empty()) lines += '\n' + slack_api.app_token;
-  return lines;
-}
+std::string Config::member_secrets() const { return member_secrets_text(*this); }
 
 crdt::Result<Config> load_config(const std::string& path) {
   ConfigInputs inputs;

@@ -45,7 +45,7 @@ struct Config {
   std::string file;     // Its absolute path.
   ConfigValues values;  // Secrets appear only as fingerprints.
 
-  // Returns the Slack secrets that a joining peer receives, one per line.
+  // Returns what a joining peer receives. See member_secrets.h.
   [[nodiscard]] std::string member_secrets() const;
 
   [[nodiscard]] bool admits_no_workspace() const {

@@ -39,7 +39,7 @@ TEST(CommandLine, AWrongLineNamesTheCommandWhoseHelpItNeeds) {
            {{"peers", "lst"}, "did you mean \"list\"? (muster peers --help lists them all)\n"},
            {{"init", "--name", "a", "--cluster", "c", "--dir", "/no", "--slack-listen",
              "127.0.0.1:7100"},
-            "at one port, 7100: choose others\n"},
+            "cannot share port 7100; choose different ports\n"},
            {{"backup", "--rate", "-1", "--to", "x"}, "--rate: Value -1 not in range 0 to"},
            {{"onboard", "users.json"}, "--config or MUSTER_CONFIG; see muster onboard --help"},
            {{"onboard", "-", "--team", "acme"}, "--team: \"acme\" is not a Slack id"},

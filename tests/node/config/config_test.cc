@@ -137,7 +137,7 @@ TEST_F(ConfigTest, RefusesToBeItsOwnPeerAndTwins) {
   EXPECT_THAT(refusal_of("/peers/list/1", twin), HasSubstr("b and c have the same key"));
   twin = config_json["peers"]["list"][0];
   twin["public_key"] = public_hex(3);
-  EXPECT_THAT(refusal_of("/peers/list/1", twin), HasSubstr("two peers are called b"));
+  EXPECT_THAT(refusal_of("/peers/list/1", twin), HasSubstr("two peers are named b"));
 }
 
 TEST_F(ConfigTest, RefusesMorePeersThanAClusterMayHave) {

@@ -30,13 +30,13 @@ TEST(MembershipFile, ComesBackFromItsText) {
 TEST(MembershipFile, SaysWhichLineIsWrong) {
   const std::string good = membership_text(membership());
   EXPECT_THAT(fault_of("# nothing\n\n"), HasSubstr("lists no operator"));
-  EXPECT_THAT(fault_of("operator 12\n"), HasSubstr("line 1: a key is 64"));
+  EXPECT_THAT(fault_of("operator 12\n"), HasSubstr("line 1: a key must be 64"));
   EXPECT_THAT(fault_of(good + "owner 12\n"), HasSubstr("line 5: expected \"operator\""));
-  EXPECT_THAT(fault_of(good + "entry zz\n"), HasSubstr("line 5: this is no roster entry"));
+  EXPECT_THAT(fault_of(good + "entry zz\n"), HasSubstr("line 5: the record is not a roster entry"));
   EXPECT_THAT(fault_of(good + "entry 12 34\n"), HasSubstr("line 5: expected two words"));
   const auto other = node::read_membership(good, "other");
   ASSERT_FALSE(other.has_value());
-  EXPECT_THAT(other.error().message, HasSubstr("of another cluster"));
+  EXPECT_THAT(other.error().message, HasSubstr("belongs to another cluster"));
 }
 
 }  // namespace

@@ -157,7 +157,7 @@ TEST_F(ServeTest, InitNeverOverwrites) {
   const auto before = fs::last_write_time(dir + "/identity.key");
   Command again({"init", "--name", "a", "--cluster", "test", "--dir", dir});
   EXPECT_EQ(again.finish(), 2);
-  EXPECT_THAT(again.output, AllOf(HasSubstr("is there already"), HasSubstr("--dir")));
+  EXPECT_THAT(again.output, AllOf(HasSubstr("already exists"), HasSubstr("--dir")));
   EXPECT_EQ(fs::last_write_time(dir + "/identity.key"), before);
 }
 
@@ -171,7 +171,7 @@ TEST_F(ServeTest, ServesUntilItIsToldToStop) {
   EXPECT_THAT(client.read_answer(), StartsWith("HTTP/1.1 200 OK"));
   Command status({"status", "--config", config()});
   EXPECT_EQ(status.finish(), 0) << status.output;
-  EXPECT_THAT(status.output, StartsWith("a takes changes"));
+  EXPECT_THAT(status.output, StartsWith("Peer a is "));
   node.signal(SIGINT);
   EXPECT_EQ(client.read_to_end(), "");
   EXPECT_EQ(node.finish(), 0) << node.output;
@@ -297,7 +297,7 @@ TEST_F(ServeTest, APeerIsReachedByItsFolderByItsConfigurationOrByItsAddress) {
     arguments.insert(arguments.begin(), "status");
     Command status(arguments);
     EXPECT_EQ(status.finish(), 0) << status.output;
-    EXPECT_THAT(status.output, StartsWith("a takes changes"));
+    EXPECT_THAT(status.output, StartsWith("Peer a is "));
   }
 }
 
