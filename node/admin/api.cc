@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <utility>
 
 #include "node/admin/apply.h"
+#include "node/admin/apply_plan.h"
+#include "node/admin/audit.h"
 #include "node/admin/caller.h"
 #include "node/admin/config.h"
 #include "node/admin/config_watch.h"
@@ -13,6 +16,7 @@
 #include "node/admin/import.h"
 #include "node/admin/incident_events.h"
 #include "node/admin/peers.h"
+#include "node/core/body_limit.h"
 #include "node/state/metrics.h"
 #include "slack/feature/route.h"
 #include "slack/text/exact_json.h"
@@ -46,80 +50,90 @@ void serve_metrics(AdminContext& context, const AdminRequest& request) {
   reply(context.effects, request.http, 200, to_prometheus(context.status()), kPrometheus);
 }
 
-std::vector<AdminRoute> all_routes(const AdminContext& context) {
-  std::vector<AdminRoute> routes(admin_routes().begin(), admin_routes().end());
-  routes.insert(routes.end(), context.more_routes.begin(), context.more_routes.end());
-  return routes;
+std::array<std::span<const AdminRoute>, 2> route_tables(const AdminContext& context) {
+  return {admin_routes(), context.more_routes};
 }
 
 void serve_routes(AdminContext& context, const AdminRequest& request) {
   nlohmann::json routes = nlohmann::json::array();
-  for (const AdminRoute& route : all_routes(context)) {
-    routes.push_back({{"method", route.method},
-                      {"path", route.path},
-                      {"role", to_string(route.access)},
-                      {"what", route.what}});
+  for (const auto table : route_tables(context)) {
+    for (const AdminRoute& route : table) {
+      routes.push_back({{"method", route.method},
+                        {"path", route.path},
+                        {"role", to_string(route.access)},
+                        {"what", route.what},
+                        {"body_bytes_max", route.body_bytes_max}});
+    }
   }
   answer(context, request, {{"routes", std::move(routes)}});
 }
 
+// The largest value takes 96 KiB if every character is escaped. The rest is for indentation.
+constexpr std::size_t kConfigBodyBytesMax = 256 << 10;
+
 constexpr std::array kRoutes{
-    AdminRoute{"GET", "/", Access::kReader, "what there is here", serve_routes},
-    AdminRoute{"GET", "/admins", Access::kReader, "who was granted what", serve_admins},
+    AdminRoute{"GET", "/", Access::kReader, "List the routes", serve_routes},
+    AdminRoute{"GET", "/admins", Access::kReader, "List the granted tokens", serve_admins},
     AdminRoute{"POST", "/admins/grant", Access::kOperator,
-               "lets a token in at every peer: {name, role, hash}; ?wait=local|N|all&timeout=2s",
+               "Grant a token on all peers: {name, role, hash}; ?wait=local|N|all&timeout=2s",
                serve_grant},
     AdminRoute{"POST", "/admins/revoke", Access::kOperator,
-               "shuts a name's token out, for ever: {name}; ?wait=local|N|all&timeout=2s",
-               serve_revoke},
+               "Revoke a token permanently: {name}; ?wait=local|N|all&timeout=2s", serve_revoke},
     AdminRoute{"POST", "/apply", Access::kOperator,
                "Apply a file of models and settings; ?dry_run=true&prune=true&wait=local|N|all",
-               serve_apply},
+               serve_apply, kApplyFileBytesMax, BodyFormat::kRaw},
+    AdminRoute{"GET", "/audit", Access::kOperator,
+               "Read the audit log, newest first; ?since=T&actor=A&action=A&limit=N&after=NEXT",
+               serve_audit},
     AdminRoute{"GET", "/config", Access::kReader,
-               "one page of keys with their values; ?prefix=P&after=NEXT", serve_config_list},
-    AdminRoute{"GET", "/config/", Access::kReader, "a key's value and version", serve_config_get},
-    AdminRoute{"PUT", "/config/", Access::kOperator, "sets a key: {value, if_version}",
-               serve_config_put},
+               "List keys and their values; ?prefix=P&after=NEXT", serve_config_list},
+    AdminRoute{"GET", "/config/", Access::kReader, "Read a key's value and version",
+               serve_config_get},
+    AdminRoute{"PUT", "/config/", Access::kOperator, "Set a key: {value, if_version}",
+               serve_config_put, kConfigBodyBytesMax},
     AdminRoute{"DELETE", "/config/", Access::kOperator,
-               "deletes a key; ?if_version=V&wait=local|N|all&timeout=2s", serve_config_delete},
+               "Delete a key; ?if_version=V&wait=local|N|all&timeout=2s", serve_config_delete},
     AdminRoute{"GET", "/events", Access::kOperator,
-               "incident events as server-sent events; ?type=T&incident=T1/C1&since=S&follow=false",
-               serve_events},
+               "Stream incident events; ?type=T&incident=T1/C1&since=S&follow=false", serve_events},
     AdminRoute{"POST", "/forget", Access::kOperator,
-               "forgets on every peer, for ever: {before: seconds} or {channel: \"T1/C1\"}; "
+               "Purge data from all peers: {before: seconds} or {channel: \"T1/C1\"}; "
                "?wait=local|N|all&timeout=2s",
                serve_forget},
     AdminRoute{"POST", "/import", Access::kOperator,
-               "join lines of an export: {\"lines\": [...]}; ?wait=local|N|all&timeout=2s",
-               serve_import},
-    AdminRoute{"GET", "/metrics", Access::kReader, "figures for Prometheus", serve_metrics},
-    AdminRoute{"GET", "/peers", Access::kReader, "who belongs to the cluster", serve_peers},
-    AdminRoute{"GET", "/peers/", Access::kReader, "what was signed about the member of a key",
+               "Merge the lines of an export: {\"lines\": [...]}; ?wait=local|N|all&timeout=2s",
+               serve_import, kImportBodyBytesMax, BodyFormat::kRaw},
+    AdminRoute{"GET", "/metrics", Access::kReader, "Read the Prometheus metrics", serve_metrics},
+    AdminRoute{"GET", "/peers", Access::kReader, "List the cluster's members", serve_peers},
+    AdminRoute{"GET", "/peers/", Access::kReader, "List the signed roster entries for a peer's key",
                serve_peer_entries},
-    AdminRoute{"POST", "/peers/entries", Access::kOperator, "takes {entry}, a signed roster entry",
+    AdminRoute{"POST", "/peers/entries", Access::kOperator, "Submit a signed roster entry: {entry}",
                serve_peers_entry},
     AdminRoute{"POST", "/peers/invite", Access::kOperator,
-               "takes {permit}, signed; gives what its joiner needs", serve_peers_invite},
-    AdminRoute{"POST", "/peers/withdraw", Access::kOperator,
-               "takes {withdrawal}, signed: its token lets nobody in", serve_peers_withdraw},
-    AdminRoute{"GET", "/status", Access::kReader, "this peer and its links", serve_status},
-    AdminRoute{"GET", "/watch", Access::kReader,
-               "keys and their changes as server-sent events; ?prefix=P", serve_watch},
+               "Register a signed invitation and return the joining details: {permit}",
+               serve_peers_invite},
+    AdminRoute{"POST", "/peers/withdraw", Access::kOperator, "Withdraw an invitation: {withdrawal}",
+               serve_peers_withdraw},
+    AdminRoute{"GET", "/status", Access::kReader, "Show the state of this peer and its links",
+               serve_status},
+    AdminRoute{"GET", "/watch", Access::kReader, "Stream keys and their changes; ?prefix=P",
+               serve_watch},
 };
 
 struct RouteMatch {
-  std::optional<AdminRoute> route;
-  std::string_view rest;  // The last part of the path that the route's pattern leaves open.
-  std::string allowed;    // Without a route: the methods that the path takes.
+  const AdminRoute* route = nullptr;
+  std::vector<std::string_view> parts;  // The result of slack::match_path().
+  std::string allowed;                  // Without a route: the methods that the path takes.
 };
 
 RouteMatch find_route(const AdminContext& context, std::string_view method, std::string_view path) {
   RouteMatch match;
-  for (const AdminRoute& route : all_routes(context)) {
-    const auto parts = slack::match_path(route.path, path);
-    if (!parts) continue;
-    if (route.method == method) return {route, parts->empty() ? "" : parts->back(), {}};
-    match.allowed += (match.allowed.empty() ? "" : ", ") + std::string(route.method);
+  for (const auto table : route_tables(context)) {
+    for (const AdminRoute& route : table) {
+      auto parts = slack::match_path(route.path, path);
+      if (!parts) continue;
+      if (route.method == method) return {&route, *std::move(parts), {}};
+      match.allowed.append(match.allowed.empty() ? "" : ", ").append(route.method);
+    }
   }
   return match;
 }
@@ -132,23 +146,22 @@ std::string roles_with(Access access) {
   return roles + "operator";
 }
 
-// nullopt where it cannot be read. Empty text is null.
-std::optional<nlohmann::json> read_body(std::string_view text) {
-  if (text.empty()) return nlohmann::json();
-  auto body = slack::parse_json(text);
+// Returns nothing if the body is invalid.
+std::optional<nlohmann::json> read_body(const AdminRoute& route, std::string_view text) {
+  if (text.empty() || route.body_format == BodyFormat::kRaw) return nlohmann::json();
+  auto body = slack::parse_exact_json(text);
   if (body && !body->is_object()) return std::nullopt;
   return body;
 }
 
-void serve_caller(AdminContext& context, const HttpRequest& http, const RouteMatch& match,
+void serve_caller(AdminContext& context, const HttpRequest& http, RouteMatch match,
                   const Identity& identity) {
-  const std::optional<AdminRoute>& route = match.route;
-  if (!route && match.allowed.empty()) {
-    return refuse(context.effects, http, 404,
-                  "there is nothing at this address; GET / lists what there is");
+  const AdminRoute* route = match.route;
+  if (route == nullptr && match.allowed.empty()) {
+    return refuse(context.effects, http, 404, "unknown path; GET / lists the routes");
   }
-  if (!route) {
-    return refuse(context.effects, http, 405, "this address takes " + match.allowed + " only");
+  if (route == nullptr) {
+    return refuse(context.effects, http, 405, "this path accepts " + match.allowed + " only");
   }
   const slack::Caller& caller = identity.caller;
   if (!permits(route->access, caller.role)) {
@@ -156,19 +169,26 @@ void serve_caller(AdminContext& context, const HttpRequest& http, const RouteMat
                   '"' + caller.name + "\" has the role " + std::string(to_string(caller.role)) +
                       "; this needs the role " + roles_with(route->access));
   }
-  if (route->serve == nullptr) return context.serve_feature(caller);
+  // A listener has refused such a body unread. This covers the replica's other drivers.
+  if (http.body.size() > route->body_bytes_max) {
+    return refuse(context.effects, http, 413, BodyLimit{route->body_bytes_max}.refusal());
+  }
+  if (route->serve == nullptr) return context.serve_feature(*route, std::move(match.parts), caller);
   const std::string_view target = http.target;
   const std::string_view path = target.substr(0, target.find('?'));
-  const std::string named = "rest=" + std::string(match.rest);
+  const std::string named = "rest=" + std::string(match.parts.empty() ? "" : match.parts.back());
   const auto rest = slack::Form::parse(named);
   auto query = slack::Form::parse(target.substr(std::min(path.size() + 1, target.size())));
   if (!rest || !query || rest->size() > 1) {
     return refuse(context.effects, http, 400,
-                  "the address cannot be read: write each octet that is no letter and no digit "
-                  "as %XX");
+                  "the URL is malformed; encode special characters as %XX");
   }
-  auto body = read_body(http.body);
-  if (!body) return refuse(context.effects, http, 400, "the body must be one JSON object");
+  auto body = read_body(*route, http.body);
+  if (!body) {
+    return refuse(
+        context.effects, http, 400,
+        "the body " + slack::json_limit_exceeded(http.body).value_or("must be one JSON object"));
+  }
   const AdminRequest request{
       http,  std::string(rest->at("rest")), std::move(*query), std::move(*body), identity.token,
       caller};
@@ -181,14 +201,14 @@ std::span<const AdminRoute> admin_routes() { return kRoutes; }
 
 bool serve_admin(AdminContext& context, const HttpRequest& http) {
   const std::string_view path = std::string_view(http.target).substr(0, http.target.find('?'));
-  const RouteMatch match = find_route(context, http.method, path);
+  RouteMatch match = find_route(context, http.method, path);
   Identity identity;
-  const bool open = match.route && match.route->access == Access::kOpen;
+  const bool open = match.route != nullptr && match.route->access == Access::kOpen;
   if (const auto refusal = open ? std::nullopt : identify(context, http, identity)) {
     refuse(context.effects, http, refusal->status, refusal->why);
     return false;
   }
-  serve_caller(context, http, match, identity);
+  serve_caller(context, http, std::move(match), identity);
   return true;
 }
 
@@ -200,6 +220,10 @@ void answer(AdminContext& context, const AdminRequest& request, const nlohmann::
 
 void refuse(AdminContext& context, const AdminRequest& request, int status, std::string_view why) {
   refuse(context.effects, request.http, status, why);
+}
+
+std::string_view why_unwritable(const AdminContext& context) {
+  return context.peer == nullptr ? kReadOnlyRefusal : context.unfit;
 }
 
 std::string text_in(const nlohmann::json& body, const char* key) {

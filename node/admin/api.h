@@ -1,12 +1,12 @@
-// The admin API: what operators ask of a running peer over its admin address. JSON in, JSON out.
+// The admin API: the JSON routes on a peer's admin listener. See docs/admin-api.md.
 //
-// Shape    admin_routes() is the table: method, path, who may, a sentence, the handler. A request
-//          is judged (token, path, method, role, body) before any handler sees it. A handler puts
-//          answers into AdminContext::effects: whole, deferred, or streamed. New routes: a line in
-//          the table, and a handler in a file of its noun (node/admin_<noun>.*).
-// Errors   {"error": "one sentence that says what to do"} with 400, 401, 403, 404, 405 or 503.
+// admin_routes() is the route table. A request's token, path, method, role, body size and syntax
+// are checked before its handler runs. A handler puts its reply into AdminContext::effects, defers
+// it or opens a stream. Errors are {"error": "the cause; what to do"}.
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -25,6 +25,7 @@
 #include "node/state/wait.h"
 #include "slack/feature/caller.h"
 #include "slack/feature/context.h"
+#include "slack/feature/route.h"
 #include "slack/text/form.h"
 
 namespace node {
@@ -53,7 +54,8 @@ struct AdminContext {
       answer_when_held;
   // The routes beyond admin_routes(). One without a handler is passed to serve_feature.
   const std::vector<AdminRoute>& more_routes;
-  std::function<void(const slack::Caller&)> serve_feature;
+  std::function<void(const AdminRoute&, std::vector<std::string_view> parts, const slack::Caller&)>
+      serve_feature;
   AdminStreams& streams;
   // Sends the reply once the linked peers have row `seq`, or after the reply hold.
   std::function<void(std::uint64_t seq, HttpReply)> hold_reply;
@@ -65,24 +67,30 @@ struct AdminRequest {
   const HttpRequest& http;
   std::string rest;  // Of the path, decoded, where the route's path ends with '/'.
   slack::Form query;
-  nlohmann::json body;      // An object; null where nothing was sent.
+  // An object from slack::parse_exact_json(). Null if the body is empty or BodyFormat::kRaw.
+  nlohmann::json body;
   const AdminToken& token;  // Has no role unless the caller showed a bearer token.
   const slack::Caller& caller;
 };
 
 using AdminHandler = void (*)(AdminContext& context, const AdminRequest& request);
 
+enum class BodyFormat { kJsonObject, kRaw };  // With kRaw, the handler parses the body.
+
 struct AdminRoute {
   std::string_view method;
   std::string_view path;  // A pattern for slack::match_path().
   slack::Access access = slack::Access::kOperator;
-  std::string_view what;  // For whoever asks what there is.
-  AdminHandler serve;
+  std::string_view what;  // Shown by GET /.
+  AdminHandler serve = nullptr;
+  std::size_t body_bytes_max = slack::kSmallBodyBytesMax;
+  BodyFormat body_format = BodyFormat::kJsonObject;
+  std::size_t feature_route = 0;  // Identifies a route without a handler to serve_feature.
 };
 
 [[nodiscard]] std::span<const AdminRoute> admin_routes();
 
-// False where it showed no token that is known; it is answered then, too.
+// Always replies. Returns false if the request was refused for lack of valid credentials.
 [[nodiscard]] bool serve_admin(AdminContext& context, const HttpRequest& http);
 
 // --- For handlers ---
@@ -91,7 +99,13 @@ void answer(AdminContext& context, const AdminRequest& request, const nlohmann::
             int status = 200);
 void refuse(AdminContext& context, const AdminRequest& request, int status, std::string_view why);
 
-// The text under `key`; empty where there is none.
+inline constexpr std::string_view kReadOnlyRefusal =
+    "this peer is read-only because its disk is full or failing; try another peer";
+
+// Returns why this peer accepts no changes now, or "" if it does.
+[[nodiscard]] std::string_view why_unwritable(const AdminContext& context);
+
+// Returns the string member `key`, or "" if there is none.
 [[nodiscard]] std::string text_in(const nlohmann::json& body, const char* key);
 
 }  // namespace node

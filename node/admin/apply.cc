@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "node/admin/apply_plan.h"
+#include "node/admin/audit.h"
 #include "node/admin/config_key.h"
 #include "node/admin/parameters.h"
 #include "slack/text/comma_list.h"
@@ -41,7 +42,7 @@ crdt::Result<void> check_apply_query(const slack::Form& query) {
     }
   }
   if (std::max(query.at("file").size(), query.at("message").size()) > kApplyNoteBytesMax) {
-    return crdt::Error("file and message have at most " + std::to_string(kApplyNoteBytesMax) +
+    return crdt::Error("file and message can have at most " + std::to_string(kApplyNoteBytesMax) +
                        " bytes each");
   }
   return {};
@@ -49,7 +50,9 @@ crdt::Result<void> check_apply_query(const slack::Form& query) {
 
 // A peer's own token is shared by its operators, so the client may add the user's name.
 std::string apply_author(const AdminRequest& request) {
-  std::string user(request.query.at("user").substr(0, kApplyUserBytesMax));
+  std::string user(request.query.has("user") ? request.query.at("user")
+                                             : request.http.reported_user);
+  user.resize(std::min(user.size(), kApplyUserBytesMax));
   std::erase_if(user, [](char c) { return c < ' ' || c > '~'; });
   const std::string author = request.token.name + (user.empty() ? "" : " (" + user + ')');
   return author.substr(0, crdt::kAuthorBytesMax);
@@ -75,6 +78,12 @@ crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest
   if (plan.changes.empty()) return context.repository.head();
   const std::string author = apply_author(request);
   const std::string keys = slack::comma_list(plan.changes, &PlannedChange::key);
+  std::string targets;
+  std::string deleted;
+  for (const PlannedChange& planned : plan.changes) {
+    targets.append(targets.empty() ? "" : ",").append(planned.key);
+    if (planned.after.is_null()) deleted.append(deleted.empty() ? "" : ",").append(planned.key);
+  }
   const auto seconds =
       std::chrono::floor<std::chrono::seconds>(context.now.wall.time_since_epoch());
   plan.changes.push_back({.key = std::string(kAppliedKey),
@@ -92,12 +101,12 @@ crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest
     change.deltas.push_back(
         config_delta(context, request, author, planned.key, **document, std::move(value)));
   }
-  auto row = context.apply(std::move(change));
-  if (row) {
-    context.effects.notices.push_back(
-        {Level::kInfo, request.http.uuid, author + " applied a file that changed " + keys});
-  }
-  return row;
+  return apply_audited(context, request, std::move(change),
+                       {"config.apply",
+                        targets,
+                        {{"file", std::string(request.query.at("file"))},
+                         {"message", std::string(request.query.at("message"))},
+                         {"deleted", deleted}}});
 }
 
 }  // namespace
@@ -106,20 +115,14 @@ void serve_apply(AdminContext& context, const AdminRequest& request) {
   const auto refuse_file = [&](int status, const crdt::Error& error) {
     refuse(context, request, status, error.message + "; nothing was applied");
   };
-  if (context.peer == nullptr || !context.unfit.empty()) {
-    return refuse_file(
-        503,
-        crdt::Error(std::string(context.peer ? context.unfit : "this peer cannot store changes")));
+  if (const auto why = why_unwritable(context); !why.empty()) {
+    return refuse_file(503, crdt::Error(std::string(why)));
   }
   if (const auto valid = check_apply_query(request.query); !valid) {
     return refuse_file(400, valid.error());
   }
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (!concern) return refuse_file(400, concern.error());
-  if (request.http.body.size() > kApplyFileBytesMax) {
-    return refuse_file(413, crdt::Error("a file has at most " +
-                                        std::to_string(kApplyFileBytesMax >> 10) + " KiB"));
-  }
   const auto file = slack::parse_json_file(request.http.body);
   if (!file) return refuse_file(400, file.error());
   const auto stored = read_stored_settings(context.repository);

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::string_view kGrantsUnknown =
     "this peer cannot check granted tokens or sign-ins at the moment; use operator.token or "
-    "reader.token from its data folder, or ask another peer";
+    "reader.token from its data directory, or try another peer";
 
 std::optional<AccessRefusal> identify_session(AdminContext& context, const HttpRequest& http,
                                               const slack::Credential& cookie, Identity& identity) {
@@ -63,9 +63,9 @@ std::optional<AccessRefusal> identify(AdminContext& context, const HttpRequest& 
     const auto cookie = versioned ? session_credential(http) : std::nullopt;
     if (cookie) return identify_session(context, http, *cookie, identity);
     return AccessRefusal{401,
-                         "this needs a token: send \"Authorization: Bearer TOKEN\" with "
-                         "operator.token or reader.token from the peer's data folder, or with a "
-                         "token from muster admins grant"};
+                         "this route requires a token; send \"Authorization: Bearer TOKEN\" with "
+                         "operator.token or reader.token from the peer's data directory, or with a "
+                         "token from `muster admins grant`"};
   }
   if (const auto token = find_valid_token(context, http.authorization)) {
     identity = {*token, {token->role, token->name}};
@@ -74,10 +74,10 @@ std::optional<AccessRefusal> identify(AdminContext& context, const HttpRequest& 
   // Alert sources and load balancers retry a 503 at once. The older routes keep their status.
   if (!knows_grants(context))
     return AccessRefusal{versioned ? 503 : 401, std::string(kGrantsUnknown)};
-  return AccessRefusal{401,
-                       "this peer does not know this token; it knows those in operator.token and "
-                       "reader.token in its data folder, and those that were granted and not "
-                       "revoked (muster admins list)"};
+  return AccessRefusal{
+      401,
+      "this peer does not know this token; use operator.token or reader.token from its data "
+      "directory, or a granted token that is not revoked (see `muster admins list`)"};
 }
 
 }  // namespace node

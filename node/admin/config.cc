@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "node/admin/audit.h"
 #include "node/admin/parameters.h"
 #include "slack/text/exact_json.h"
 
@@ -26,7 +27,7 @@ void refuse_absent_key(AdminContext& context, const AdminRequest& request,
                        const crdt::Document& document) {
   refuse(context, request, 404,
          "there is no key \"" + request.rest + "\"; " +
-             (document.empty() ? "nobody has set it yet" : "it was deleted"));
+             (document.empty() ? "it was never set" : "it was deleted"));
 }
 
 // Returns the `if_version` of the body or the query, if there is one.
@@ -37,8 +38,7 @@ crdt::Result<std::optional<std::string>> expected_version(const AdminRequest& re
   if (in_body == nullptr) return expected;
   if (expected) return crdt::Error("give \"if_version\" in the body or in the query, not in both");
   if (!in_body->is_string()) {
-    return crdt::Error(
-        "\"if_version\" is a string, as GET shows it; \"\" where the key must be new");
+    return crdt::Error("\"if_version\" must be the string that GET returns, or \"\" for a new key");
   }
   return std::optional(in_body->get<std::string>());
 }
@@ -46,9 +46,8 @@ crdt::Result<std::optional<std::string>> expected_version(const AdminRequest& re
 // Sets the key to `value`, or deletes it if there is none.
 void change_config(AdminContext& context, const AdminRequest& request,
                    std::optional<std::string> value) {
-  if (context.peer == nullptr || !context.repository.catching_up().empty()) {
-    return refuse(context, request, 503,
-                  "this peer takes no changes at the moment (its status says why); ask another");
+  if (const auto why = why_unwritable(context); !why.empty()) {
+    return refuse(context, request, 503, why);
   }
   const auto expected = expected_version(request);
   if (!expected) return refuse(context, request, 400, expected.error().message);
@@ -60,14 +59,16 @@ void change_config(AdminContext& context, const AdminRequest& request,
   if (!exists && !value) return refuse_absent_key(context, request, *document);
   const std::string version = config_version(*document);
   if (*expected && **expected != version && (exists || !(*expected)->empty())) {
-    return refuse(context, request, 409,
-                  "\"" + request.rest + "\" is at version \"" + (exists ? version : "") +
-                      "\" here, not at the one you gave; nothing was changed. Look again, then " +
-                      (value ? "set" : "delete") + " it with that version");
+    return refuse(
+        context, request, 409,
+        "\"" + request.rest + "\" is at version \"" + (exists ? version : "") +
+            "\" on this peer, not at the given version; nothing was changed. Read it again, then " +
+            (value ? "set" : "delete") + " it with that version");
   }
-  const auto applied = context.apply({{config_delta(context, request, request.token.name,
-                                                    request.rest, *document, std::move(value))},
-                                      {}});
+  const slack::AuditEvent event{value ? "config.set" : "config.delete", request.rest};
+  auto delta =
+      config_delta(context, request, request.token.name, request.rest, *document, std::move(value));
+  const auto applied = apply_audited(context, request, {{std::move(delta)}, {}}, event);
   if (!applied) return refuse(context, request, 503, applied.error().message);
   const auto changed = context.repository.document(config_document_key(request.rest));
   CHECK(changed);
@@ -110,12 +111,10 @@ void serve_config_get(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_config_put(AdminContext& context, const AdminRequest& request) {
-  // `request.body` has rounded its numbers.
-  const json body = slack::parse_exact_json(request.http.body).value_or(json());
-  const json* value = slack::member(body, "value");
+  const json* value = slack::member(request.body, "value");
   if (value == nullptr) {
     return refuse(context, request, 400,
-                  "send {\"value\": ...}, and \"if_version\" to change only what you have seen");
+                  "the body must be {\"value\": ...}, with an optional \"if_version\"");
   }
   std::string text = slack::exact_json_text(*value);
   if (const auto valid = check_config_value(request.rest, text); !valid) {

@@ -37,18 +37,18 @@ nlohmann::json describe_config_leaf(const crdt::Leaf& leaf) {
 }  // namespace
 
 crdt::Result<void> check_config_key(std::string_view key) {
-  if (key.empty() || !is_config_prefix(key)) return config_name_error("a key has 1 to ");
+  if (key.empty() || !is_config_prefix(key)) return config_name_error("a key must have 1 to ");
   return {};
 }
 
 crdt::Result<void> check_config_prefix(std::string_view prefix) {
-  if (!is_config_prefix(prefix)) return config_name_error("a prefix has up to ");
+  if (!is_config_prefix(prefix)) return config_name_error("a prefix can have up to ");
   return {};
 }
 
 crdt::Result<void> check_config_value(std::string_view key, std::string_view json) {
   if (json.size() > crdt::kValueBytesMax) {
-    return crdt::Error("a value has at most " + std::to_string(crdt::kValueBytesMax) +
+    return crdt::Error("a value can have at most " + std::to_string(crdt::kValueBytesMax) +
                        " bytes as JSON");
   }
   return slack::incident::validate_config(key, json);

@@ -11,11 +11,13 @@
 #include "crdt/base/request_id.h"
 #include "crdt/document/edit.h"
 #include "crdt/repository/keyspace.h"
+#include "node/admin/audit.h"
 #include "node/state/records.h"
 #include "node/state/retention.h"
 #include "slack/incident/links/links.h"
 #include "slack/incident/model/purge.h"
 #include "slack/text/ascii.h"
+#include "slack/text/calendar.h"
 
 namespace node {
 namespace {
@@ -76,9 +78,8 @@ crdt::Result<std::optional<WallTime>> end_of(AdminContext& context, const std::s
   const WallTime now = context.slack_now.value_or(context.now.wall);
   if (std::chrono::abs(now - context.now.wall) > kAheadMax) {
     return crdt::Error(
-        "what is forgotten stays so, and this peer does not know until when: its clock and the "
-        "stamps of its latest requests are more than five minutes apart; ask another peer, or set "
-        "the clock right");
+        "cannot choose a safe cutoff, because this peer's clock differs from Slack's by more than "
+        "five minutes; correct the clock or try another peer");
   }
   const WallTime behind = *newest + std::chrono::seconds(1);
   return std::optional(
@@ -88,6 +89,7 @@ crdt::Result<std::optional<WallTime>> end_of(AdminContext& context, const std::s
 struct Forgetting {
   std::optional<crdt::Change> change;  // Absent: it was made before, and is to reach more peers.
   nlohmann::json said;
+  slack::AuditEvent audit{};
 };
 
 // An empty document key moves the cutoff of all records.
@@ -148,6 +150,8 @@ crdt::Result<Forgetting> forget_channel(AdminContext& context, const AdminReques
     if (!edit.empty()) forgetting.change->deltas.push_back({key, edit.finish()});
   }
   forgetting.said = {{"channel", channel_key}, {"before", seconds_of(latest)}, {"tasks", tasks}};
+  forgetting.audit = {
+      "forget.channel", text_in(request.body, "channel"), {{"tasks", std::to_string(tasks)}}};
   return forgetting;
 }
 
@@ -155,8 +159,9 @@ void forget(AdminContext& context, const AdminRequest& request, crdt::Result<For
   if (!what) return refuse(context, request, 503, what.error().message);
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (!concern) return refuse(context, request, 400, concern.error().message);
-  const auto seq = what->change ? context.apply(*std::move(what->change))
-                                : context.repository.last_touched(std::string(crdt::kHorizonKey));
+  const auto seq = what->change
+                       ? apply_audited(context, request, *std::move(what->change), what->audit)
+                       : context.repository.last_touched(std::string(crdt::kHorizonKey));
   if (!seq) return refuse(context, request, 503, seq.error().message);
   context.answer_when_held(request, *seq, *concern, std::move(what->said));
 }
@@ -171,24 +176,27 @@ void serve_before(AdminContext& context, const AdminRequest& request) {
   const auto& asked = request.body["before"];
   constexpr std::uint64_t kSecondsMax = 1ull << 40;
   if (!asked.is_number_unsigned() || asked.get<std::uint64_t>() > kSecondsMax) {
-    return refuse(context, request, 400, "\"before\" is a time in seconds since the Unix epoch");
+    return refuse(context, request, 400,
+                  "\"before\" must be a time in seconds since the Unix epoch");
   }
   const WallTime before(std::chrono::seconds(asked.get<std::int64_t>()));
   if (before <= context.repository.horizon().before()) {
     return refuse(context, request, 409,
-                  "what is older than " + date_text(context.repository.horizon().before()) +
-                      " is forgotten already; nothing was changed");
+                  "data older than " + date_text(context.repository.horizon().before()) +
+                      " is already purged; nothing was changed");
   }
   if (before > context.slack_now.value_or(context.now.wall) - kKeepMin) {
     return refuse(context, request, 400,
                   "the last " + std::to_string(kKeepMin.count()) +
-                      " hours are kept: Slack may still ask about them; give an earlier time");
+                      " hours cannot be purged, because Slack may still retry those requests; give "
+                      "an earlier time");
   }
   auto delta = horizon_delta(context, request, {{"", before}});
   if (!delta) return refuse(context, request, 503, delta.error().message);
   Forgetting forgetting;
   forgetting.change.emplace().deltas.push_back({std::string(crdt::kHorizonKey), std::move(*delta)});
   forgetting.said = {{"before", seconds_of(before)}};
+  forgetting.audit = {"forget.before", slack::timestamp_text(before)};
   forget(context, request, std::move(forgetting));
 }
 
@@ -197,7 +205,7 @@ void serve_channel(AdminContext& context, const AdminRequest& request) {
   const auto key = asked.is_string() ? checked_channel_key(asked.get<std::string>()) : std::nullopt;
   if (!key) {
     return refuse(context, request, 400,
-                  "\"channel\" is the workspace's id, a slash and the channel's, as in "
+                  "\"channel\" must be a workspace id, a slash and a channel id, as in "
                   "\"T024BE7LD/C061EG9T2\"");
   }
   const auto cutoffs = cutoffs_of(context, *key);
@@ -208,9 +216,9 @@ void serve_channel(AdminContext& context, const AdminRequest& request) {
   }
   if (cutoffs->empty()) {
     return refuse(context, request, 404,
-                  "this peer holds no task, event or answer of " + asked.get<std::string>() +
-                      "; nothing was changed. Slack shows the ids of a workspace and a channel in "
-                      "the address of its web page");
+                  "this peer has no tasks, events or replies for " + asked.get<std::string>() +
+                      "; nothing was changed. The workspace and channel ids are in the channel's "
+                      "URL in Slack");
   }
   forget(context, request, forget_channel(context, request, *key, *cutoffs));
 }
@@ -222,14 +230,13 @@ void serve_forget(AdminContext& context, const AdminRequest& request) {
   const bool by_time = body.is_object() && body.contains("before");
   const bool by_channel = body.is_object() && body.contains("channel");
   if (by_time == by_channel) {
-    return refuse(context, request, 400,
-                  "send {\"before\": seconds since the Unix epoch}, or {\"channel\": \"T1/C1\"}");
+    return refuse(
+        context, request, 400,
+        "the body must be {\"before\": seconds since the Unix epoch} or {\"channel\": \"T1/C1\"}");
   }
-  if (context.peer == nullptr) {
-    return refuse(context, request, 503,
-                  "this peer cannot store changes at the moment (its disk is full or failing)");
+  if (const auto why = why_unwritable(context); !why.empty()) {
+    return refuse(context, request, 503, why);
   }
-  if (!context.unfit.empty()) return refuse(context, request, 503, context.unfit);
   if (by_time) return serve_before(context, request);
   serve_channel(context, request);
 }

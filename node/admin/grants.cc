@@ -13,6 +13,7 @@
 #include "crdt/types/mv_register.h"
 #include "crdt/types/remove_wins_set.h"
 #include "gossip/crypto/noise_keys.h"
+#include "node/admin/audit.h"
 #include "node/admin/revocation.h"
 #include "node/core/replica_name.h"
 
@@ -164,12 +165,6 @@ const crdt::Document* read_grants(AdminContext& context, const AdminRequest& req
   return nullptr;
 }
 
-// Why nothing may be changed now; empty where it may.
-std::string_view why_not(const AdminContext& context) {
-  if (context.peer != nullptr) return context.unfit;
-  return "this peer cannot store changes at the moment (its disk is full or failing)";
-}
-
 struct Fault {
   int status = 0;
   std::string why;
@@ -178,22 +173,24 @@ struct Fault {
 std::optional<Fault> fault_of_grant(const json& body, const crdt::Document& grants, bool revoked) {
   const std::string name = text_in(body, "name");
   if (!is_name(name) || is_local_name(name)) {
-    return Fault{400,
-                 "a name has up to 64 letters, digits, dots, dashes and underscores, and is not "
-                 "\"reader\" or \"operator\""};
+    return Fault{
+        400,
+        "a name must have 1 to 64 letters, digits, dots, dashes and underscores, and cannot be "
+        "\"reader\" or \"operator\""};
   }
   if (slack::role_named(text_in(body, "role")) == AdminRole::kNobody) {
-    return Fault{400, R"("role" is "reader", "responder", "alerts" or "operator")"};
+    return Fault{400, R"("role" must be "reader", "responder", "alerts" or "operator")"};
   }
   if (!hash_in(text_in(body, "hash"))) {
-    return Fault{400, "\"hash\" is that of the token, 64 hexadecimal digits"};
+    return Fault{400, "\"hash\" must be the token's hash, as 64 hexadecimal digits"};
   }
   if (!revoked && kWho.contains(grants, name)) {
-    return Fault{409, name + " has a token already; revoke it, and grant one under another name"};
+    return Fault{409, name + " already has a token; revoke it, then grant one under another name"};
   }
   const bool again = crdt::planted(crdt::Bug::kRevokedGrantedAgain);
   if (revoked || (!grants.at(kWho.path(name)).empty() && !again)) {
-    return Fault{409, name + " was revoked, for ever; grant a token under another name, such as " +
+    return Fault{409, name +
+                          " was revoked permanently; grant a token under another name, such as " +
                           name + "-2"};
   }
   if (names_in(grants).size() >= kGrantsMax) {
@@ -202,11 +199,13 @@ std::optional<Fault> fault_of_grant(const json& body, const crdt::Document& gran
   return std::nullopt;
 }
 
-// Stores what `write` does to the document, with `records`, and answers with `said` when as many
-// have it as the request waits for. Where the document is full, the records stand alone.
+// Stores `records` and the edit that `write` makes, and replies with `said` once the write concern
+// is met. If the document is full, only the records are stored. There is no `event` if the request
+// repeats an earlier one.
 template <class Write>
 void change(AdminContext& context, const AdminRequest& request, const crdt::Document& grants,
-            json said, const std::vector<crdt::Record>& records, Write write) {
+            json said, const std::vector<crdt::Record>& records,
+            const std::optional<slack::AuditEvent>& event, Write write) {
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (!concern) return refuse(context, request, 400, concern.error().message);
   const std::string key(kGrantsKey);
@@ -217,8 +216,12 @@ void change(AdminContext& context, const AdminRequest& request, const crdt::Docu
   write(edit);
   crdt::Change whole{{}, records};
   if (!edit.empty()) whole.deltas.push_back({key, edit.finish()});
-  auto seq = context.apply(std::move(whole));
-  if (!seq && !records.empty()) seq = context.apply({{}, records});
+  const auto store = [&](crdt::Change part) {
+    return event ? apply_audited(context, request, std::move(part), *event)
+                 : context.apply(std::move(part));
+  };
+  auto seq = store(std::move(whole));
+  if (!seq && !records.empty()) seq = store({{}, records});
   if (!seq) return refuse(context, request, 503, seq.error().message);
   context.answer_when_held(request, *seq, *concern, std::move(said));
 }
@@ -268,7 +271,8 @@ void serve_admins(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_grant(AdminContext& context, const AdminRequest& request) {
-  if (const auto why = why_not(context); !why.empty()) return refuse(context, request, 503, why);
+  if (const auto why = why_unwritable(context); !why.empty())
+    return refuse(context, request, 503, why);
   const std::string name = text_in(request.body, "name");
   const bool revoked = revocations_of(context.repository, name).any();
   const crdt::Document* grants = read_grants(context, request);
@@ -278,21 +282,24 @@ void serve_grant(AdminContext& context, const AdminRequest& request) {
   }
   const std::string role = text_in(request.body, "role");
   const TokenHash hash = *hash_in(text_in(request.body, "hash"));
-  change(context, request, *grants, {{"name", name}, {"role", role}}, {}, [&](crdt::Edit& edit) {
-    kWho.grant(edit, name);
-    token_of(name).write(edit, role + " " + crdt::to_hex(gossip::view_of(hash)));
-  });
+  const slack::AuditEvent event{"token.grant", name, {{"role", role}}};
+  change(context, request, *grants, {{"name", name}, {"role", role}}, {}, event,
+         [&](crdt::Edit& edit) {
+           kWho.grant(edit, name);
+           token_of(name).write(edit, role + " " + crdt::to_hex(gossip::view_of(hash)));
+         });
 }
 
 void serve_revoke(AdminContext& context, const AdminRequest& request) {
-  if (const auto why = why_not(context); !why.empty()) return refuse(context, request, 503, why);
+  if (const auto why = why_unwritable(context); !why.empty())
+    return refuse(context, request, 503, why);
   const std::string name = text_in(request.body, "name");
   const crdt::Document* grants = read_grants(context, request);
   if (grants == nullptr) return;
   if (!is_name(name) || grants->at(kWho.path(name)).empty()) {
     return refuse(context, request, 404,
-                  "nobody was granted anything under the name \"" + name +
-                      "\", as far as this peer knows; muster admins list says who was");
+                  "this peer knows no token with the name \"" + name +
+                      "\"; run `muster admins list` to see the names");
   }
   const std::vector<Granted> all = read_all(*grants);
   crdt::Record word = revocation(name, grants->context());
@@ -303,9 +310,11 @@ void serve_revoke(AdminContext& context, const AdminRequest& request) {
   grants = read_grants(context, request);
   if (grants == nullptr) return;
   const bool in = kWho.contains(*grants, name);
+  std::optional<slack::AuditEvent> event;
+  if (in && !before.any()) event = slack::AuditEvent{"token.revoke", name};
   change(context, request, *grants,
-         {{"name", name}, {"was", in && !before.any() ? "granted" : "revoked"}, {"gave", gave}},
-         {word}, [&](crdt::Edit& edit) {
+         {{"name", name}, {"was", event ? "granted" : "revoked"}, {"gave", gave}}, {word}, event,
+         [&](crdt::Edit& edit) {
            if (in) kWho.revoke(edit, name);
          });
 }

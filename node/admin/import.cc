@@ -1,59 +1,95 @@
 #include "node/admin/import.h"
 
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string>
 #include <utility>
-#include <vector>
 
+#include "node/admin/audit.h"
 #include "node/state/export.h"
-#include "slack/text/json_reader.h"
+#include "slack/text/exact_json.h"
 
 namespace node {
+namespace {
 
-void serve_import(AdminContext& context, const AdminRequest& request) {
-  const nlohmann::json* lines = slack::member(request.body, "lines");
-  if (lines == nullptr || !lines->is_array()) {
-    return refuse(context, request, 400, "the body takes {\"lines\": [...]}, lines of an export");
-  }
-  if (context.peer == nullptr) {
-    return refuse(context, request, 503,
-                  "this peer cannot store changes at the moment (its disk is full or failing)");
-  }
-  if (!context.unfit.empty()) return refuse(context, request, 503, context.unfit);
-  const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
-  if (!concern) return refuse(context, request, 400, concern.error().message);
-  std::vector<ExportLine> parsed;
-  for (const nlohmann::json& line : *lines) {
-    auto read = parse_export(line);
-    if (!read) {
-      return refuse(context, request, 400,
-                    "entry " + std::to_string(parsed.size() + 1) +
-                        " of lines: " + read.error().message + "; nothing was imported");
+std::string import_entry_error(std::size_t index, const std::string& cause) {
+  return "entry " + std::to_string(index + 1) + " of lines: " + cause;
+}
+
+// Returns nothing after refusing the request.
+std::optional<std::deque<ExportLine>> read_import_lines(AdminContext& context,
+                                                        const AdminRequest& request) {
+  std::deque<ExportLine> lines;
+  const auto reject = [&](int status, const std::string& cause, const char* advice = "") {
+    refuse(context, request, status,
+           import_entry_error(lines.size(), cause) + "; nothing was imported" + advice);
+    return false;
+  };
+  const auto take = [&](const nlohmann::json& line) {
+    if (lines.size() == kImportLinesMax) {
+      return reject(413,
+                    "a request can have at most " + std::to_string(kImportLinesMax) + " lines");
     }
-    // What a peer would refuse from another is refused from a file, too.
+    auto read = parse_export(line);
+    if (!read) return reject(400, read.error().message);
+    // A file gets the same checks as a peer.
     const auto* record = std::get_if<crdt::Record>(&*read);
     const auto fault = record == nullptr ? std::nullopt : context.peer->roster().judge(*record);
-    if (fault) {
-      return refuse(context, request, 400,
-                    "entry " + std::to_string(parsed.size() + 1) + " of lines: " + *fault +
-                        "; nothing was imported. --channels-only takes the rest");
-    }
-    parsed.push_back(std::move(*read));
+    if (fault) return reject(400, *fault, ". Use --channels-only to import only the channels");
+    lines.push_back(std::move(*read));
+    return true;
+  };
+  const slack::JsonItems end = slack::read_json_items(request.http.body, "lines", take);
+  if (end == slack::JsonItems::kDone) return lines;
+  if (end == slack::JsonItems::kTooMany) {
+    reject(413,
+           "it exceeds the limit of " + std::to_string(slack::kJsonValuesMax) + " JSON values");
+  } else if (end == slack::JsonItems::kInvalid) {
+    refuse(context, request, 400,
+           "the body " +
+               slack::json_limit_exceeded(request.http.body, SIZE_MAX)
+                   .value_or(
+                       "must be one JSON object, {\"lines\": [...]}, with the lines of an export"));
   }
-  std::uint64_t changed = 0;
-  std::uint64_t seq = context.repository.head();  // Nothing new: all that is here is waited for.
-  for (std::size_t i = 0; i < parsed.size(); ++i) {
-    const auto imported = import_line(context.repository, std::move(parsed[i]));
-    if (!imported) {
-      return refuse(context, request, 409,
-                    "entry " + std::to_string(i + 1) + " of lines: " + imported.error().message +
-                        "; those before it were imported, which is harmless to repeat");
-    }
-    if (imported->seq == 0) continue;
-    seq = imported->seq;
+  return std::nullopt;
+}
+
+}  // namespace
+
+void serve_import(AdminContext& context, const AdminRequest& request) {
+  if (const auto why = why_unwritable(context); !why.empty()) {
+    return refuse(context, request, 503, why);
+  }
+  const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
+  if (!concern) return refuse(context, request, 400, concern.error().message);
+  auto lines = read_import_lines(context, request);
+  if (!lines) return;
+  const std::size_t count = lines->size();
+  std::size_t changed = 0;
+  std::string error;
+  for (std::size_t i = 0; i < count && error.empty(); ++i) {
+    const auto imported = import_line(context.repository, std::move(lines->front()));
+    lines->pop_front();
+    if (!imported) error = import_entry_error(i, imported.error().message);
+    if (!imported || imported->seq == 0) continue;
     ++changed;
-    context.peer->relay(seq, imported->change);
+    context.peer->relay(imported->seq, imported->change);
   }
-  context.answer_when_held(request, seq, *concern,
-                           {{"lines", parsed.size()}, {"changed", changed}});
+  if (changed > 0) {
+    record_audit(context, request,
+                 {"data.import",
+                  "store",
+                  {{"lines", std::to_string(count)},
+                   {"changed", std::to_string(changed)},
+                   {"incomplete", error.empty() ? "" : "true"}}});
+  }
+  if (!error.empty()) {
+    return refuse(context, request, 409,
+                  error + "; the earlier entries were imported, and importing them again is safe");
+  }
+  context.answer_when_held(request, context.repository.head(), *concern,
+                           {{"lines", count}, {"changed", changed}});
 }
 
 }  // namespace node

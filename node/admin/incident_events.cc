@@ -82,7 +82,7 @@ crdt::Result<Feed> incident_feed(const slack::Form& query) {
   }
   if (query.has("since")) {
     const auto since = crdt::number_in<std::int64_t>(query.at("since"));
-    if (!since || *since < 0) return crdt::Error("\"since\" is a time in Unix seconds");
+    if (!since || *since < 0) return crdt::Error("\"since\" must be a time in Unix seconds");
     filter.since = *since;
   }
   std::string prefix = slack::kTimelineKind + std::string(incident::kChannelKeyPrefix);
@@ -107,7 +107,7 @@ void serve_events(AdminContext& context, const AdminRequest& request) {
   if (!known) return refuse(context, request, 400, known.error().message);
   const std::string_view follow = request.query.has("follow") ? request.query.at("follow") : "true";
   if (follow != "true" && follow != "false") {
-    return refuse(context, request, 400, "\"follow\" is true or false");
+    return refuse(context, request, 400, "\"follow\" must be true or false");
   }
   auto feed = incident_feed(request.query);
   if (!feed) return refuse(context, request, 400, feed.error().message);

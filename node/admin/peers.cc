@@ -6,6 +6,8 @@
 
 #include "gossip/roster/letters.h"
 #include "gossip/roster/token.h"
+#include "node/admin/audit.h"
+#include "slack/text/calendar.h"
 
 namespace node {
 namespace {
@@ -14,10 +16,8 @@ using gossip::RosterState;
 using nlohmann::json;
 
 constexpr const char* kNoOperator =
-    "this cluster has no operator: its configurations list who belongs to it; muster init "
-    "--operator-dir makes a cluster that peers can join";
-constexpr const char* kReadOnly =
-    "this peer is read-only at the moment (its disk is full or failing); ask another one";
+    "this cluster has no operator key, so its members are fixed by the configuration files; "
+    "`muster init --operator-dir` creates a cluster that peers can join";
 
 // What the link knows, or nothing known for this node itself and for those that left.
 void add_link(json& row, const gossip::PeerStatus* link) {
@@ -113,7 +113,7 @@ json invitations_of(const gossip::Roster& roster, crdt::WallTime now) {
 
 bool refused(AdminContext& context, const AdminRequest& request) {
   if (context.peer == nullptr) {
-    refuse(context, request, 503, kReadOnly);
+    refuse(context, request, 503, kReadOnlyRefusal);
     return true;
   }
   if (context.peer->roster().operators().empty()) {
@@ -137,10 +137,33 @@ bool concerns_self(const AdminContext& context, const gossip::RosterEntry& entry
   return self != nullptr && self->member.node_key == entry.member.node_key;
 }
 
+slack::AuditEvent roster_audit_event(const gossip::Roster& roster, const gossip::Member& member) {
+  const gossip::Standing* before = roster.find(member.node_key);
+  std::string_view action = "peer.update";
+  if (before == nullptr || before->member.state != member.state) {
+    if (member.state == RosterState::kActive) action = "peer.activate";
+    if (member.state == RosterState::kDraining) action = "peer.drain";
+    if (member.state == RosterState::kRemoved) action = "peer.remove";
+  }
+  return {action,
+          member.name,
+          {{"key", gossip::short_key(member.node_key)}, {"address", member.address}}};
+}
+
+// Stores a roster record, and its audit entry unless the record is already stored. The entry goes
+// first, because the other peers stop listening to a peer that has announced its own removal.
+crdt::Result<void> submit_audited(AdminContext& context, const AdminRequest& request,
+                                  const crdt::Record& record, const slack::AuditEvent& event) {
+  const auto stored = context.repository.record(record.key);
+  const bool valid = gossip::Roster::concerns(record) && !context.peer->roster().judge(record);
+  if (valid && !(stored && *stored)) record_audit(context, request, event);
+  return context.peer->submit(record);
+}
+
 }  // namespace
 
 void serve_peers(AdminContext& context, const AdminRequest& request) {
-  if (context.peer == nullptr) return refuse(context, request, 503, kReadOnly);
+  if (context.peer == nullptr) return refuse(context, request, 503, kReadOnlyRefusal);
   const gossip::Peer& peer = *context.peer;
   json operators = json::array();
   for (const auto& key : peer.roster().operators()) operators.push_back(to_hex(key));
@@ -156,7 +179,7 @@ void serve_peers(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_peer_entries(AdminContext& context, const AdminRequest& request) {
-  if (context.peer == nullptr) return refuse(context, request, 503, kReadOnly);
+  if (context.peer == nullptr) return refuse(context, request, 503, kReadOnlyRefusal);
   const auto key = gossip::public_key_from_hex(request.rest);
   json entries = json::array();
   if (key) {
@@ -177,7 +200,12 @@ void serve_peers_entry(AdminContext& context, const AdminRequest& request) {
   const auto entry = gossip::read_entry(context.peer->roster().cluster(), *record);
   const bool own = entry && concerns_self(context, *entry);
   if (!own && refused_or_unfit(context, request)) return;
-  if (const auto taken = context.peer->submit(*record); !taken || !entry) {
+  // Submitting an unreadable entry fails, and notes the refusal for GET /peers.
+  const auto taken = entry
+                         ? submit_audited(context, request, *record,
+                                          roster_audit_event(context.peer->roster(), entry->member))
+                         : context.peer->submit(*record);
+  if (!taken || !entry) {
     return refuse(context, request, 400, taken ? entry.error().message : taken.error().message);
   }
   const gossip::Standing* standing = context.peer->roster().find(entry->member.node_key);
@@ -191,22 +219,27 @@ void serve_peers_invite(AdminContext& context, const AdminRequest& request) {
   gossip::Peer& peer = *context.peer;
   const auto permit = gossip::decode_permit(crdt::from_hex(text_in(request.body, "permit")));
   if (!permit) {
-    return refuse(context, request, 400, "expected {\"permit\": the hexadecimal digits of one}");
+    return refuse(context, request, 400,
+                  "the body must be {\"permit\": a signed permit in hexadecimal}");
   }
   if (!context.config.gossip.cluster_secret) {
-    return refuse(context, request, 400, "this peer has no cluster secret; ask another one");
+    return refuse(context, request, 400, "this peer has no cluster secret; try another peer");
   }
   json sponsors = sponsors_of(peer);
   if (sponsors.empty()) {
     return refuse(context, request, 400,
-                  "no member is active here, so nobody could let the joiner in");
+                  "no active member can admit a new peer; activate one first");
   }
   if (const auto owner = owner_of(peer.roster(), permit->letter, context.now.wall)) {
     return refuse(context, request, 409,
                   "the letter " + std::string(1, permit->letter) + " belongs to " + *owner +
-                      "; choose another, or none");
+                      "; choose another letter, or omit it");
   }
-  const auto noted = peer.submit(to_record(peer.roster().cluster(), *permit));
+  const auto noted = submit_audited(context, request, to_record(peer.roster().cluster(), *permit),
+                                    {"peer.invite",
+                                     crdt::to_hex(gossip::view_of(permit->id)),
+                                     {{"letter", std::string(1, permit->letter)},
+                                      {"expires", slack::timestamp_text(permit->expires)}}});
   if (!noted) return refuse(context, request, 400, noted.error().message);
   const auto key = gossip::joining_key(*context.config.gossip.cluster_secret, permit->id);
   answer(context, request,
@@ -218,17 +251,19 @@ void serve_peers_withdraw(AdminContext& context, const AdminRequest& request) {
   const auto record =
       gossip::invitation_record(crdt::from_hex(text_in(request.body, "withdrawal")));
   if (!record) return refuse(context, request, 400, record.error().message);
-  if (const auto taken = context.peer->submit(*record); !taken) {
-    return refuse(context, request, 400, taken.error().message);
-  }
   const gossip::Roster& roster = context.peer->roster();
   const auto invitation = gossip::read_invitation(roster.cluster(), *record);
-  json used_by = json::array();
-  if (const auto* withdrawal = std::get_if<gossip::Withdrawal>(&*invitation)) {
-    for (const auto& entry : roster.joined_with(withdrawal->id)) {
-      used_by.push_back(entry.member.name);
-    }
+  const auto* withdrawal = invitation ? std::get_if<gossip::Withdrawal>(&*invitation) : nullptr;
+  if (withdrawal == nullptr) {
+    return refuse(context, request, 400,
+                  invitation ? "\"withdrawal\" holds an invitation, not a withdrawal"
+                             : "the withdrawal was refused: " + invitation.error().message);
   }
+  const auto taken = submit_audited(
+      context, request, *record, {"peer.withdraw", crdt::to_hex(gossip::view_of(withdrawal->id))});
+  if (!taken) return refuse(context, request, 400, taken.error().message);
+  json used_by = json::array();
+  for (const auto& entry : roster.joined_with(withdrawal->id)) used_by.push_back(entry.member.name);
   answer(context, request, {{"used_by", std::move(used_by)}});
 }
 

@@ -43,16 +43,16 @@ void AdminStreams::open(AdminContext& context, const AdminRequest& request, Feed
 
 std::string AdminStreams::why_refused(const AdminContext& context) const {
   if (context.peer == nullptr) {
-    return "this peer cannot store changes, so it receives none; ask another one";
+    return "this peer cannot store changes, so it receives none; try another peer";
   }
   if (!context.unfit.empty()) return std::string(context.unfit);
   if (streams_.size() >= kStreamsMax) {
     return "this peer already serves its limit of " + std::to_string(kStreamsMax) +
-           " streams; ask another one";
+           " streams; try another peer";
   }
   if (!descriptors_scarce_) return {};
   return "this peer has fewer than " + std::to_string(kDescriptorsReserved) +
-         " file descriptors left; ask another one, or raise its limit (LimitNOFILE=, ulimit -Hn)";
+         " file descriptors left; try another peer, or raise its limit (LimitNOFILE=, ulimit -Hn)";
 }
 
 void AdminStreams::set_system(const SystemFacts& facts) {

@@ -26,10 +26,11 @@ crdt::Error error_at(const std::string& address, const WebFailure& failure) {
 crdt::Result<Url> parse_url(std::string_view text) {
   constexpr std::string_view kScheme = "http://";
   if (text.starts_with("https://")) {
-    return crdt::Error("https is the load balancer's work; give a peer's own http:// address");
+    return crdt::Error("https is not supported here; use a peer's own http:// address");
   }
   if (!text.starts_with(kScheme)) {
-    return crdt::Error("\"" + std::string(text) + "\" is no address; write http://host:port");
+    return crdt::Error("\"" + std::string(text) +
+                       "\" is not a valid URL; expected http://host:port");
   }
   text.remove_prefix(kScheme.size());
   Url url;
@@ -40,7 +41,8 @@ crdt::Result<Url> parse_url(std::string_view text) {
   if (colon != std::string_view::npos && !authority.ends_with(']')) {
     const auto port = crdt::number_in<std::uint16_t>(authority.substr(colon + 1));
     if (!port || *port == 0) {
-      return crdt::Error("\"" + std::string(authority.substr(colon + 1)) + "\" is no port");
+      return crdt::Error("\"" + std::string(authority.substr(colon + 1)) +
+                         "\" is not a valid port");
     }
     url.port = *port;
     authority = authority.substr(0, colon);
@@ -48,7 +50,7 @@ crdt::Result<Url> parse_url(std::string_view text) {
   if (authority.starts_with('[') && authority.ends_with(']')) {
     authority = authority.substr(1, authority.size() - 2);
   }
-  if (authority.empty()) return crdt::Error("the address names no host");
+  if (authority.empty()) return crdt::Error("the URL has no host");
   url.host = authority;
   return url;
 }

@@ -1,11 +1,13 @@
 #include "node/net/http_connection.h"
 
+#include <algorithm>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/post.hpp>
 #include <cstring>
 #include <utility>
 
 #include "crdt/base/check.h"
+#include "slack/feature/route.h"
 
 namespace node {
 
@@ -17,7 +19,7 @@ namespace {
 constexpr std::size_t kOutBytesKept = 64 << 10;  // Larger answers are rare: give their buffer back.
 constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
 constexpr std::string_view kGiveUp =
-    "{\"error\":\"the peer had to start over before it could answer; please try again\"}";
+    "{\"error\":\"the peer restarted before it could respond; try again\"}";
 // The admin route whose answer waits for a change.
 constexpr std::string_view kLongPollPath = "/api/v1/changes";
 
@@ -30,9 +32,9 @@ std::string logged_request_line(const HttpRequest& request) {
 
 }  // namespace
 
-HttpConnection::HttpConnection(HttpHost& host, std::size_t body_bytes_max, BodyTrust trust,
+HttpConnection::HttpConnection(HttpHost& host, std::size_t body_bytes_max, FindBodyLimit find_limit,
                                TcpExecutor executor)
-    : host_(host), socket_(executor), parser_(body_bytes_max, std::move(trust)) {}
+    : host_(host), socket_(executor), parser_(body_bytes_max, std::move(find_limit)) {}
 
 void HttpConnection::open(TcpSocket socket) {
   CHECK(stage_ == Stage::kClosed && handlers_ == 0);
@@ -74,6 +76,8 @@ void HttpConnection::on_linger(std::size_t count) {
   lingered_ += count;
   in_begin_ = in_end_ = 0;
   if (lingered_ > kLingerBytesMax) return close();
+  if (!host_.draining())
+    deadline_ = std::min(host_.deadline(HttpHost::Patience::kLinger), linger_until_);
   read();
 }
 
@@ -120,7 +124,7 @@ void HttpConnection::begin_exchange() {
   parser_.reset();
   request.listener = host_.listener();
   long_poll_ = request.listener == Listener::kAdmin && request.target.starts_with(kLongPollPath);
-  if (long_poll_ && host_.draining()) return refuse(503, "the peer is stopping; try another one");
+  if (long_poll_ && host_.draining()) return refuse(503, "the peer is stopping; try another peer");
   request.exchange = exchange_ = host_.intake().next_exchange();
   request.uuid = uuid_ = host_.intake().next_uuid();
   if (host_.logs_requests()) line_ = logged_request_line(request);
@@ -208,12 +212,14 @@ void HttpConnection::give_up() {
 
 void HttpConnection::refuse(int status, std::string_view text) {
   keep_alive_ = false;
-  HttpHead head = head_of(status, "text/plain");
+  const bool admin = host_.listener() == Listener::kAdmin;  // Its clients expect JSON errors.
+  const std::string body =
+      admin ? slack::error_response(status, text).body : std::string(text) + '\n';
+  HttpHead head = head_of(status, admin ? kJson : "text/plain");
   head.uuid = {};
-  head.length = text.size() + 1;
+  head.length = body.size();
   append_head(out_, head);
-  out_ += text;
-  out_ += '\n';
+  out_ += body;
   stage_ = Stage::kExchange;
   flush();
 }
@@ -282,6 +288,7 @@ void HttpConnection::begin_linger() {
   socket_.shutdown(TcpSocket::shutdown_send, ignored);
   stage_ = Stage::kLinger;
   deadline_ = host_.deadline(HttpHost::Patience::kLinger);
+  linger_until_ = std::max(deadline_, host_.deadline(HttpHost::Patience::kBody));
   in_begin_ = in_end_ = 0;
   // A refused connection was already reading when it was opened.
   if (handlers_ == 0 || watching_) read();

@@ -51,9 +51,12 @@ class HttpConnection {
   static constexpr std::size_t kReadBytes = 16 << 10;  // A whole head, and Slack's usual body.
   static constexpr std::size_t kStreamBacklogBytesMax = 1
                                                         << 20;  // A client this far behind is gone.
-  static constexpr std::size_t kLingerBytesMax = 256 << 10;  // Then the answer was not waited for.
+  // Many clients read no response until they have sent the whole body, so this much of a refused
+  // one is discarded. It is twice the largest limit that can be configured.
+  static constexpr std::size_t kLingerBytesMax = 128 << 20;
 
-  HttpConnection(HttpHost& host, std::size_t body_bytes_max, BodyTrust trust, TcpExecutor executor);
+  HttpConnection(HttpHost& host, std::size_t body_bytes_max, FindBodyLimit find_limit,
+                 TcpExecutor executor);
 
   HttpConnection(const HttpConnection&) = delete;
   HttpConnection& operator=(const HttpConnection&) = delete;
@@ -109,6 +112,7 @@ class HttpConnection {
   std::size_t in_begin_ = 0;
   std::size_t in_end_ = 0;
   std::size_t lingered_ = 0;
+  std::uint64_t linger_until_ = 0;  // The tick at which lingering ends even if bytes still arrive.
 
   std::string out_;
   std::size_t out_sent_ = 0;

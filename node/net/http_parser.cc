@@ -1,12 +1,12 @@
 #include "node/net/http_parser.h"
 
-#include <algorithm>
 #include <boost/asio/buffer.hpp>
 #include <boost/beast/core/string.hpp>
 #include <boost/beast/http/basic_parser.hpp>
 #include <boost/beast/http/error.hpp>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "crdt/base/check.h"
 #include "crdt/base/number_in.h"
@@ -25,9 +25,17 @@ constexpr std::size_t kRepeatsMax = 2;
 
 class Sink final : public http::basic_parser<true> {
  public:
-  explicit Sink(const BodyTrust& trust) : trust_(trust) {}
+  explicit Sink(const FindBodyLimit& find_limit) : find_limit_(find_limit) {}
+
+  // REQUIRES that no byte has been parsed.
+  void set_ceiling(std::size_t bytes_max) {
+    limit = ceiling = {bytes_max, "for this listener"};
+    body_limit(bytes_max);
+  }
 
   HttpRequest request;
+  BodyLimit ceiling;
+  BodyLimit limit;
   int version = 0;  // 10 or 11.
   bool is_head = false;
   bool expects_continue = false;
@@ -39,6 +47,7 @@ class Sink final : public http::basic_parser<true> {
     is_head = verb == http::verb::head;
     request.method = is_head ? string_view("GET") : method;
     request.target = target;
+    choose_body_limit();
   }
 
   void on_response_impl(int, string_view, int, error_code&) override { CHECK(false); }
@@ -46,9 +55,9 @@ class Sink final : public http::basic_parser<true> {
   void on_field_impl(http::field field, string_view name, string_view value, error_code&) override {
     if (field == http::field::content_type) {
       request.content_type = value;
-    } else if (field == http::field::authorization) {
+    } else if (field == http::field::authorization && !is_header_done()) {
       request.authorization = value;
-      raise_body_limit();
+      choose_body_limit();
     } else if (field == http::field::cookie && !is_header_done()) {
       if (!request.cookie.empty()) request.cookie += "; ";
       request.cookie.append(value.data(), value.size());
@@ -71,17 +80,18 @@ class Sink final : public http::basic_parser<true> {
         request.balanced = true;
       } else if (iequals(name, "X-Muster-CSRF")) {
         request.csrf = true;
+      } else if (iequals(name, "X-Muster-User")) {
+        request.reported_user = value;
       }
     }
   }
 
-  void raise_body_limit() {
-    const std::string path = request.target.substr(0, request.target.find('?'));
-    if (trust_.knows && trust_.knows(request.authorization)) {
-      body_limit(trust_.bytes_max);
-    } else if (std::ranges::count(trust_.upload_paths, path) > 0) {
-      body_limit(trust_.upload_bytes_max);
-    }
+  // Beast compares Content-Length with the limit at the end of the head.
+  void choose_body_limit() {
+    if (!find_limit_) return;
+    const BodyLimit found = find_limit_(request);
+    limit = found.bytes_max <= ceiling.bytes_max ? found : ceiling;
+    body_limit(limit.bytes_max);
   }
 
   static void keep(std::vector<std::string>& values, string_view value) {
@@ -109,48 +119,51 @@ class Sink final : public http::basic_parser<true> {
 
   void on_finish_impl(error_code&) override {}
 
-  const BodyTrust& trust_;
+  const FindBodyLimit& find_limit_;
 };
 
 }  // namespace
 
 class HttpParser::Beast {
  public:
-  Beast(std::size_t limit, BodyTrust who) : body_bytes_max(limit), trust(std::move(who)) {
+  Beast(std::size_t limit, FindBodyLimit find)
+      : body_bytes_max(limit), find_limit(std::move(find)) {
     renew();
   }
 
   void renew() {
-    sink.emplace(trust);
+    sink.emplace(find_limit);
     sink->header_limit(kHeadBytesMax);
-    sink->body_limit(body_bytes_max);
+    sink->set_ceiling(body_bytes_max);
     sink->eager(true);
     head_bytes = 0;
     refusal = {};
     continued = false;
   }
 
-  State refuse(int status, std::string_view text) {
-    refusal = {status, text};
+  State refuse(int status, std::string text) {
+    refusal = {status, std::move(text)};
     return State::kRefused;
   }
 
   State refuse(const error_code& error) {
-    if (error == http::error::body_limit) return refuse(413, "the body is too large");
-    if (error == http::error::header_limit) return refuse(431, "the header is too large");
+    if (error == http::error::body_limit) return refuse(413, sink->limit.refusal());
+    if (error == http::error::header_limit)
+      return refuse(431, "the request headers exceed the limit of " +
+                             std::to_string(kHeadBytesMax) + " bytes");
     return refuse(400, "this is not an HTTP/1.1 request");
   }
 
   std::size_t body_bytes_max;
-  const BodyTrust trust;
+  const FindBodyLimit find_limit;
   std::optional<Sink> sink;
   std::size_t head_bytes = 0;
   bool continued = false;
   Refusal refusal;
 };
 
-HttpParser::HttpParser(std::size_t body_bytes_max, BodyTrust trust)
-    : beast_(std::make_unique<Beast>(body_bytes_max, std::move(trust))) {}
+HttpParser::HttpParser(std::size_t body_bytes_max, FindBodyLimit find_limit)
+    : beast_(std::make_unique<Beast>(body_bytes_max, std::move(find_limit))) {}
 
 HttpParser::~HttpParser() = default;
 
@@ -202,7 +215,7 @@ void HttpParser::reset() { beast_->renew(); }
 
 void HttpParser::set_body_limit(std::size_t bytes_max) {
   beast_->body_bytes_max = bytes_max;
-  if (untouched()) beast_->sink->body_limit(bytes_max);
+  if (untouched()) beast_->sink->set_ceiling(bytes_max);
 }
 
 }  // namespace node

@@ -15,20 +15,15 @@
 #include <memory>
 #include <string>
 #include <string_view>
-#include <vector>
 
+#include "node/core/body_limit.h"
 #include "node/core/event.h"
 
 namespace node {
 
-// Whoever shows an Authorization header that `knows` may send a body of so much.
-struct BodyTrust {
-  std::function<bool(std::string_view authorization)> knows;  // Empty: nobody.
-  std::size_t bytes_max = 0;
-  // On these paths, a request with any Authorization header may have a body of `upload_bytes_max`.
-  std::vector<std::string> upload_paths{};
-  std::size_t upload_bytes_max = 1 << 20;
-};
+// Returns the body limit for a request of which the method, the target and any Authorization header
+// are known. It is called before the body is read.
+using FindBodyLimit = std::function<BodyLimit(const HttpRequest& head)>;
 
 class HttpParser {
  public:
@@ -42,10 +37,11 @@ class HttpParser {
   };
   struct Refusal {
     int status = 0;
-    std::string_view text;  // One sentence; static.
+    std::string text;  // One sentence.
   };
 
-  explicit HttpParser(std::size_t body_bytes_max, BodyTrust trust = {});
+  // The lower of `body_bytes_max` and the result of `find_limit`, if it is set, applies.
+  explicit HttpParser(std::size_t body_bytes_max, FindBodyLimit find_limit = {});
   ~HttpParser();
 
   HttpParser(const HttpParser&) = delete;

@@ -28,6 +28,13 @@ class HttpServer::Impl final : public HttpHost {
         sweep_timer_(io.get_executor()),
         address_(to_string(acceptor_.local_endpoint())),
         date_(http_date(read_clock().wall)) {
+    if (options.trust.knows) {
+      options_.body_bytes_max = options.trust.bytes_max;
+      options_.body_limit = [options](const HttpRequest& head) -> BodyLimit {
+        if (options.trust.knows(head.authorization)) return {options.trust.bytes_max};
+        return {head.authorization.empty() ? options.body_bytes_max : std::size_t{1} << 20};
+      };
+    }
     accept();
     wait_for_sweep();
   }
@@ -124,8 +131,8 @@ class HttpServer::Impl final : public HttpHost {
     if (connections_.size() >= options_.connections_max + kRefusedMax) return;  // Closes it.
     std::unique_ptr<HttpConnection> connection;
     if (pool_.empty()) {
-      connection = std::make_unique<HttpConnection>(*this, options_.body_bytes_max, options_.trust,
-                                                    io_.get_executor());
+      connection = std::make_unique<HttpConnection>(*this, options_.body_bytes_max,
+                                                    options_.body_limit, io_.get_executor());
     } else {
       connection = std::move(pool_.back());
       pool_.pop_back();

@@ -25,11 +25,11 @@ AdminEndpoint::AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes, HeldRepli
 
 crdt::Result<std::uint64_t> AdminEndpoint::apply(const crdt::Change& change) {
   if (const auto unfit = core_.why_unfit(); !unfit.empty()) return crdt::Error(std::string(unfit));
-  if (core_.read_only()) return crdt::Error("this peer cannot store changes; ask another one");
+  if (core_.read_only()) return crdt::Error(std::string(kReadOnlyRefusal));
   const auto outcome = core_.commit(change);
   if (!outcome) return outcome.error();
   if (outcome->applied == crdt::Applied::kTooLarge) {
-    return crdt::Error("what this would be added to is as large as it may be");
+    return crdt::Error("the change would exceed the size limit of its document");
   }
   if (outcome->applied == crdt::Applied::kDuplicate) return core_.repository.head();
   CHECK(outcome->applied == crdt::Applied::kApplied);
@@ -58,14 +58,17 @@ void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
       [this](const crdt::Change& change) { return apply(change); },
       answer_when_held,
       more_routes_,
-      [&](const slack::Caller& caller) { routes_.serve(http, caller); },
+      [&](const AdminRoute& route, std::vector<std::string_view> parts,
+          const slack::Caller& caller) {
+        routes_.dispatch(route.feature_route, http, std::move(parts), caller);
+      },
       streams_,
       [this](std::uint64_t seq, HttpReply reply) { held_.send_after(seq - 1, std::move(reply)); },
       [this] { return core_.draw_secret(); },
       [this] { return cluster_view(core_); }};
   if (serve_admin(context, http)) return;
   ++core_.counters.admin_refused;
-  core_.note(Level::kWarning, http.uuid, "refused a request at the admin address: no known token");
+  core_.note(Level::kWarning, http.uuid, "refused an admin request without a valid token");
 }
 
 void AdminEndpoint::release(crdt::Instant now) {

@@ -1,39 +1,51 @@
 #include "node/replica/feature_routes.h"
 
+#include <algorithm>
 #include <utility>
+
+#include "node/audit/writer.h"
+#include "node/core/body_limit.h"
 
 namespace node {
 
 FeatureRoutes::FeatureRoutes(ReplicaCore& core, const FeatureHosts& hosts, HeldReplies& held)
-    : core_(core), hosts_(hosts), held_(held) {
+    : core_(core), held_(held) {
   for (const auto& host : hosts) {
     for (const slack::Route& route : host->manifest().routes) {
-      if (route.access == slack::Access::kPublic) continue;
-      admin_routes_.push_back({route.method, route.path, route.access, route.description, nullptr});
+      if (route.access != slack::Access::kPublic) {
+        admin_routes_.push_back({route.method, route.path, route.access, route.description, nullptr,
+                                 route.body_bytes_max, BodyFormat::kRaw, routes_.size()});
+      }
+      routes_.push_back({host.get(), &route});
     }
   }
 }
 
-bool FeatureRoutes::serve(const HttpRequest& http, const slack::Caller& caller) {
+bool FeatureRoutes::serve(const HttpRequest& http) {
   const auto path = std::string_view(http.target).substr(0, http.target.find('?'));
   std::string_view allowed;
-  for (const auto& host : hosts_) {
-    for (const slack::Route& route : host->manifest().routes) {
-      const bool is_public = route.access == slack::Access::kPublic;
-      if (!slack::match_path(route.path, path) || is_public != (http.listener == Listener::kPublic))
-        continue;
-      allowed = route.method;
-      if (route.method != http.method) continue;
-      dispatch(*host, route, http, caller);
-      return true;
+  for (std::size_t i = 0; i < routes_.size(); ++i) {
+    const slack::Route& route = *routes_[i].route;
+    if (route.access != slack::Access::kPublic) continue;
+    auto parts = slack::match_path(route.path, path);
+    if (!parts) continue;
+    allowed = route.method;
+    if (route.method != http.method) continue;
+    if (http.body.size() > route.body_bytes_max) {
+      core_.reply(http, 413,
+                  slack::error_response(413, BodyLimit{route.body_bytes_max}.refusal()).body);
+    } else {
+      dispatch(i, http, *std::move(parts), {});
     }
+    return true;
   }
   if (!allowed.empty()) core_.refuse_method(http, allowed);
   return !allowed.empty();
 }
 
-void FeatureRoutes::dispatch(FeatureHost& host, const slack::Route& route, const HttpRequest& http,
-                             const slack::Caller& caller) {
+void FeatureRoutes::dispatch(std::size_t feature_route, const HttpRequest& http,
+                             std::vector<std::string_view> parts, const slack::Caller& caller) {
+  const slack::Route& route = *routes_.at(feature_route).route;
   const auto respond = [this, exchange = http.exchange,
                         head = core_.repository.head()](slack::RouteResponse response) {
     held_.send_after(head, {exchange, response.status, response.content_type,
@@ -43,17 +55,22 @@ void FeatureRoutes::dispatch(FeatureHost& host, const slack::Route& route, const
     return respond(slack::error_response(503, unfit));
   }
   const bool only_reads = route.method == "GET" && route.access != slack::Access::kPublic;
-  if (core_.read_only() && !only_reads) {
-    return respond(slack::error_response(503, "this peer cannot store changes; try another one"));
-  }
+  if (core_.read_only() && !only_reads)
+    return respond(slack::error_response(503, kReadOnlyRefusal));
   const std::string_view target = http.target;
   const std::string_view path = target.substr(0, target.find('?'));
   const auto query = slack::Form::parse(target.substr(std::min(path.size() + 1, target.size())));
   if (!query) return respond(slack::error_response(400, "invalid query: " + query.error().message));
-  host.serve(http.uuid,
-             {route, *query, bearer_token(http.authorization), http.cookie, http.body,
-              slack::match_path(route.path, path).value(), caller, http.idempotency_key},
-             respond);
+  const auto audit = [this, writer = AuditWriter(core_.config.name, http, caller)](
+                         const slack::AuditEvent& event) {
+    if (!core_.peer) return;  // A read-only replica has stored no change.
+    writer.write(event, core_.now.wall, core_.repository, *core_.peer, core_.effects);
+  };
+  routes_[feature_route].host->serve(
+      http.uuid,
+      {route, *query, bearer_token(http.authorization), http.cookie, http.body, std::move(parts),
+       caller, http.idempotency_key, audit},
+      respond);
 }
 
 }  // namespace node

@@ -1,6 +1,8 @@
 // Passes HTTP requests to the features whose manifests list their routes.
 #pragma once
 
+#include <cstddef>
+#include <string_view>
 #include <vector>
 
 #include "node/admin/api.h"
@@ -16,17 +18,23 @@ class FeatureRoutes {
   // The routes on the admin listener. They have no handler of their own.
   [[nodiscard]] const std::vector<AdminRoute>& admin_routes() const { return admin_routes_; }
 
-  // Returns false, without replying, if no feature has the path on the request's listener.
-  // REQUIRES that the admin API has authorized a request on the admin listener.
-  bool serve(const HttpRequest& http, const slack::Caller& caller = {});
+  // Serves a request on the Slack listener. Returns false, without replying, for an unknown path.
+  bool serve(const HttpRequest& http);
+
+  // Serves a request that matched the route with the given AdminRoute::feature_route. `parts` is
+  // the result of the match. REQUIRES that the caller is authorized and the body within its limit.
+  void dispatch(std::size_t feature_route, const HttpRequest& http,
+                std::vector<std::string_view> parts, const slack::Caller& caller);
 
  private:
-  void dispatch(FeatureHost& host, const slack::Route& route, const HttpRequest& http,
-                const slack::Caller& caller);
+  struct Hosted {
+    FeatureHost* host = nullptr;
+    const slack::Route* route = nullptr;
+  };
 
   ReplicaCore& core_;
-  const FeatureHosts& hosts_;
   HeldReplies& held_;
+  std::vector<Hosted> routes_;
   std::vector<AdminRoute> admin_routes_;
 };
 

@@ -117,8 +117,9 @@ void Retention::move_cutoff(const crdt::Now& now, crdt::WallTime before,
   const auto outcome = core_.commit(change);
   if (!outcome || outcome->seq == 0) return;
   core_.note(Level::kInfo, {},
-             "every peer has had them: events and answers of more than " +
-                 std::to_string(keep / std::chrono::hours(24)) + " days ago are forgotten");
+             "purged events and replies older than " +
+                 std::to_string(keep / std::chrono::hours(24)) +
+                 " days; every peer had received them");
 }
 
 RetentionStatus Retention::status() const {

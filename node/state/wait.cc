@@ -30,14 +30,14 @@ crdt::Result<WriteConcern> parse_write_concern(const slack::Form& query, std::si
                        : wait == "all" ? cluster
                                        : crdt::number_in<std::uint64_t>(wait).value_or(0);
     if (count == 0 || count > cluster) {
-      return crdt::Error("wait takes local, all, or how many peers must have it, 1 to " +
-                         std::to_string(cluster) + " here");
+      return crdt::Error("wait must be local, all, or a number of peers from 1 to " +
+                         std::to_string(cluster));
     }
     concern.peers = count;
   }
   if (const std::string_view timeout = query.at("timeout"); !timeout.empty()) {
     const auto time = duration_in(timeout);
-    if (!time) return crdt::Error("timeout takes a time such as 500ms or 2s, 60s at most");
+    if (!time) return crdt::Error("timeout must be a duration such as 500ms or 2s, up to 60s");
     concern.timeout = *time;
   }
   return concern;

@@ -60,10 +60,10 @@ void serve_cluster(AdminContext& context, const AdminRequest& request) {
 
 constexpr std::array kWebRoutes{
     AdminRoute{"GET", "/ui", Access::kOpen, "Redirect to the console", redirect_to_console},
-    AdminRoute{"GET", "/ui/*", Access::kOpen, "The console's files", serve_console},
+    AdminRoute{"GET", "/ui/*", Access::kOpen, "Read a file of the console", serve_console},
     AdminRoute{"GET", "/api/v1/openapi.yaml", Access::kOpen, "Describe the API", serve_openapi},
     AdminRoute{"GET", "/api/v1/cluster", Access::kReader,
-               "The status of this peer, and its health findings", serve_cluster},
+               "Show this peer's status and health findings", serve_cluster},
     AdminRoute{"POST", "/api/v1/session", Access::kOpen, "Sign in: {token} or {link}",
                serve_sign_in},
     AdminRoute{"GET", "/api/v1/session", Access::kViewer, "Show the caller and this peer's state",

@@ -1,7 +1,9 @@
 #include "node/web/sessions.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "node/admin/audit.h"
 #include "node/admin/caller.h"
 #include "slack/feature/route.h"
 #include "slack/text/ascii.h"
@@ -19,12 +21,12 @@ crdt::WallTime session_time(const AdminContext& context) {
   return context.slack_now.value_or(context.now.wall);
 }
 
-// Returns the change's log row.
+// Returns the change's log row. `event` is read after `write` has run.
 crdt::Result<std::uint64_t> edit_sign_ins(AdminContext& context, const AdminRequest& request,
                                           const std::string& key,
-                                          const std::function<void(crdt::Edit&)>& write) {
-  if (context.peer == nullptr)
-    return crdt::Error("this peer cannot store changes; try another one");
+                                          const std::function<void(crdt::Edit&)>& write,
+                                          const slack::AuditEvent* event = nullptr) {
+  if (context.peer == nullptr) return crdt::Error(std::string(kReadOnlyRefusal));
   const auto document = context.repository.document(key);
   if (!document) return document.error();
   crdt::Edit edit(
@@ -33,7 +35,9 @@ crdt::Result<std::uint64_t> edit_sign_ins(AdminContext& context, const AdminRequ
       {session_time(context).time_since_epoch().count()}, context.repository.previous_context(key));
   write(edit);
   if (edit.empty()) return context.repository.head();
-  return context.apply({{{key, edit.finish()}}, {}});
+  crdt::Change change{{{key, edit.finish()}}, {}};
+  if (event == nullptr) return context.apply(std::move(change));
+  return apply_audited(context, request, std::move(change), *event);
 }
 
 // A browser names its page's origin in every POST, so this holds behind a TLS proxy too.
@@ -117,7 +121,7 @@ void serve_sign_in(AdminContext& context, const AdminRequest& request) {
     return refuse(context, request, 400, "the body needs either \"token\" or \"link\"");
   }
   if (!knows_grants(context)) {
-    return refuse(context, request, 503, "this peer cannot check sign-ins now; try another one");
+    return refuse(context, request, 503, "this peer cannot check sign-ins now; try another peer");
   }
   token.empty() ? sign_in_with_link(context, request, link)
                 : sign_in_with_token(context, request, token);
@@ -168,19 +172,20 @@ void serve_revoke_sign_ins(AdminContext& context, const AdminRequest& request) {
   const std::string& subject = request.rest;
   const auto named = slack::Credential::parse(subject + '.');
   if (!named || !(subject.starts_with("user-") || subject.starts_with("token-"))) {
-    return refuse(context, request, 400, "a subject is user-SLACK_ID or token-NAME");
+    return refuse(context, request, 400, "the subject must be user-SLACK_ID or token-NAME");
   }
-  if (context.peer == nullptr) return refuse(context, request, 503, "this peer is read-only");
+  if (context.peer == nullptr) return refuse(context, request, 503, kReadOnlyRefusal);
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (!concern) return refuse(context, request, 400, concern.error().message);
   std::size_t ended = 0;
-  const auto row = edit_sign_ins(context, request, named->key(), [&](crdt::Edit& edit) {
+  slack::AuditEvent event{"signin.revoke", subject};
+  const auto revoke = [&](crdt::Edit& edit) {
     ended = slack::list_sessions(edit.document(), session_time(context)).size();
+    event.details.emplace_back("sessions", std::to_string(ended));
     slack::revoke_sign_ins(edit);
-  });
+  };
+  const auto row = edit_sign_ins(context, request, named->key(), revoke, &event);
   if (!row) return refuse(context, request, 503, row.error().message);
-  context.effects.notices.push_back(
-      {Level::kInfo, request.http.uuid, request.caller.name + " ended the sign-ins of " + subject});
   context.answer_when_held(request, *row, *concern, {{"subject", subject}, {"ended", ended}});
 }
 

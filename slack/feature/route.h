@@ -1,6 +1,7 @@
 // HTTP routes that a feature serves to browsers and operators.
 #pragma once
 
+#include <cstddef>
 #include <functional>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
@@ -27,12 +28,30 @@ inline constexpr std::string_view kApiPrefix = "/api/v1/";
 [[nodiscard]] std::optional<std::vector<std::string_view>> match_path(std::string_view pattern,
                                                                       std::string_view path);
 
+// The body limit of a route that takes no body, or only a few short fields.
+inline constexpr std::size_t kSmallBodyBytesMax = 8 << 10;
+
 struct Route {
   std::string_view method;
   std::string_view path;  // A pattern for match_path().
   Access access = Access::kOperator;
   std::string_view description{};  // Shown in the admin API's index.
+  // A longer body gets 413 and never reaches the feature. Parsed JSON can take 40 times as much.
+  std::size_t body_bytes_max = kSmallBodyBytesMax;
 };
+
+// An administrative change, for the audit log (docs/audit.md). Entries are never removed, so no
+// field may hold a secret or content that can be purged.
+struct AuditEvent {
+  std::string_view action;  // A static string, listed in node/audit/query.cc.
+  std::string target;
+  std::vector<std::pair<std::string, std::string>> details{};  // Empty values are left out.
+  std::string slack_user{};  // The caller, if the feature has authenticated it.
+};
+
+// Records a change in the name of a request's caller. Call it right after storing the change, so
+// that both are in one transaction.
+using Audit = std::function<void(const AuditEvent&)>;
 
 // Valid only during Feature::serve().
 struct RouteRequest {
@@ -44,6 +63,7 @@ struct RouteRequest {
   std::vector<std::string_view> parts{};  // The result of match_path().
   Caller caller{};                        // Has no role on a public route.
   std::string_view idempotency_key{};
+  Audit audit{};  // A copy may be called after serve() has returned.
 };
 
 struct RouteResponse {

@@ -23,7 +23,7 @@ bool enterprise_install(const json& envelope) {
 Request parse_callback(const json& envelope, std::string_view body, crdt::WallTime signed_at) {
   const json* event = member(envelope, "event");
   if (event == nullptr || !event->is_object()) {
-    return Rejection{400, "an event_callback without its event"};
+    return Rejection{400, "the event_callback has no event"};
   }
   EventCallback callback;
   callback.api_app_id = string_at(envelope, "api_app_id");
@@ -84,11 +84,13 @@ UserMessage read_message(const json& message) {
 
 Request parse_event(std::string_view body, crdt::WallTime signed_at) {
   const auto envelope = parse_json(body);
-  if (!envelope || !envelope->is_object()) return Rejection{400, "the body is not a JSON object"};
+  if (!envelope || !envelope->is_object()) {
+    return Rejection{400, "the body " + json_limit_exceeded(body).value_or("is not a JSON object")};
+  }
   const std::string type = string_at(*envelope, "type");
   if (type == "url_verification") {
     const std::string challenge = string_at(*envelope, "challenge");
-    if (challenge.empty()) return Rejection{400, "a url_verification without its challenge"};
+    if (challenge.empty()) return Rejection{400, "the url_verification has no challenge"};
     return UrlVerification{challenge};
   }
   if (type == "event_callback") return parse_callback(*envelope, body, signed_at);

@@ -45,7 +45,7 @@ bool is_slack_path(std::string_view target) {
 
 Request read_http_request(const HttpRequest& http, Verifier& verifier, crdt::WallTime now) {
   if (!is_slack_path(http.target)) return Rejection{404, "no such path"};
-  if (http.method != "POST") return Rejection{405, "Slack's paths take POST only"};
+  if (http.method != "POST") return Rejection{405, "this path accepts POST only"};
   const Verdict verdict = verifier.check(http.timestamp, http.signature, http.body, now);
   if (verdict != Verdict::kGenuine) {
     if (is_ssl_check(http)) return SslCheck{};

@@ -65,7 +65,10 @@ Request parse_shortcut(const json& payload, SlashCommand command) {
 
 Request parse_interaction(std::string_view text, crdt::WallTime signed_at) {
   const auto payload = parse_json(text);
-  if (!payload || !payload->is_object()) return Rejection{400, "the payload is not a JSON object"};
+  if (!payload || !payload->is_object()) {
+    return Rejection{400,
+                     "the payload " + json_limit_exceeded(text).value_or("is not a JSON object")};
+  }
   std::string type = string_at(*payload, "type");
   SlashCommand command = sender_of(*payload, text, signed_at);
   if (type == "shortcut" || type == "message_action") {

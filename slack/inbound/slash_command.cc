@@ -16,9 +16,9 @@ bool is_slack_id(std::string_view id) {
 }
 
 std::optional<Rejection> validate_ids(const SlashCommand& command) {
-  if (!is_slack_id(command.installation())) return Rejection{400, "the form names no team"};
-  if (!is_slack_id(command.channel_id)) return Rejection{400, "the form names no channel"};
-  if (!is_slack_id(command.user_id)) return Rejection{400, "the form names no user"};
+  if (!is_slack_id(command.installation())) return Rejection{400, "the form has no valid team_id"};
+  if (!is_slack_id(command.channel_id)) return Rejection{400, "the form has no valid channel_id"};
+  if (!is_slack_id(command.user_id)) return Rejection{400, "the form has no valid user_id"};
   return std::nullopt;
 }
 
@@ -31,7 +31,7 @@ Request parse_slash_command(const FieldReader& field, crdt::WallTime signed_at,
       text("command"),     text("text"),          signed_at,
       crdt::RequestId{},   text("trigger_id"),    text("response_url"),
       text("channel_name")};
-  if (!command.command.starts_with('/')) return Rejection{400, "the form names no command"};
+  if (!command.command.starts_with('/')) return Rejection{400, "the form has no valid command"};
   if (auto rejection = validate_ids(command)) return *std::move(rejection);
   const bool unnamed = crdt::planted(crdt::Bug::kNamedBySignature);
   const std::string_view trigger = unnamed ? std::string_view() : field("trigger_id");

@@ -23,7 +23,10 @@ SocketDisconnect disconnect_of(std::string_view reason) {
 // The payload has the fields of the HTTP form.
 Request parse_command_payload(std::string_view text, crdt::WallTime sent_at) {
   const auto payload = parse_json(text);
-  if (!payload || !payload->is_object()) return Rejection{400, "the payload is not a JSON object"};
+  if (!payload || !payload->is_object()) {
+    return Rejection{400,
+                     "the payload " + json_limit_exceeded(text).value_or("is not a JSON object")};
+  }
   const auto field = [&](std::string_view name) -> std::string_view {
     const nlohmann::json& value = child(*payload, name);
     if (value.is_string()) return value.get_ref<const std::string&>();

@@ -23,7 +23,7 @@ std::size_t length_at(const json& object, std::string_view name) {
 class Checker {
  public:
   void message(const json& message) {
-    if (!message.is_object()) return fail("a message is an object");
+    if (!message.is_object()) return fail("a message must be an object");
     if (length_at(message, "text") > kFallbackCharsMax) fail("the fallback text is too long");
     const json* blocks = member(message, "blocks");
     if (blocks == nullptr) return;
@@ -58,7 +58,7 @@ class Checker {
     if (main != nullptr) text(main, 1, kSectionCharsMax, "section");
     if (fields != nullptr) {
       if (!fields->is_array() || fields->empty() || fields->size() > kSectionFieldsMax) {
-        return fail("a section has 1 to 10 fields");
+        return fail("a section must have 1 to 10 fields");
       }
       for (const json& field : *fields) text(&field, 1, kFieldCharsMax, "field");
     }
@@ -80,7 +80,7 @@ class Checker {
   }
 
   void element(const json& element) {
-    if (string_at(element, "type") != "button") return fail("an element that is no button");
+    if (string_at(element, "type") != "button") return fail("an element is not a button");
     plain_text(element, kButtonCharsMax, "button");
     if (element.contains("value") && length_at(element, "value") == 0) {
       fail("a button's value is empty");
@@ -107,9 +107,9 @@ class Checker {
   }
 
   void text(const json* object, std::size_t min, std::size_t max, const std::string& of) {
-    if (object == nullptr || !object->is_object()) return fail("a " + of + " without a text");
+    if (object == nullptr || !object->is_object()) return fail("a " + of + " has no text");
     const std::string type = string_at(*object, "type");
-    if (type != "mrkdwn" && type != "plain_text") fail("a text that is neither kind of text");
+    if (type != "mrkdwn" && type != "plain_text") fail("a text is neither mrkdwn nor plain_text");
     const std::size_t chars = length_at(*object, "text");
     if (chars < min) fail("the text of a " + of + " is empty");
     if (chars > max) fail("the text of a " + of + " is too long");
@@ -126,7 +126,7 @@ class Checker {
 
 crdt::Result<void> check_message(std::string_view json) {
   const auto message = parse_json(json);
-  return message ? check_parsed_message(*message) : crdt::Error("it is not JSON");
+  return message ? check_parsed_message(*message) : crdt::Error("the message is not JSON");
 }
 
 crdt::Result<void> check_parsed_message(const json& message) {

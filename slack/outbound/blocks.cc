@@ -104,7 +104,7 @@ std::string encode(const Message& message) {
 
 crdt::Result<Message> decode_message(std::string_view bytes) {
   crdt::ByteReader in(bytes);
-  if (in.octet() != kForm) return crdt::Error("this is no message that was kept");
+  if (in.octet() != kForm) return crdt::Error("the stored reply has an unknown format");
   Message message;
   message.fallback = in.short_run();
   while (in.left() > 0 && !in.bad()) {
@@ -115,7 +115,7 @@ crdt::Result<Message> decode_message(std::string_view bytes) {
     if (block.kind == BlockKind::kActions) block.buttons = decode_buttons(in);
     if (message.blocks.size() > kBlocksMax) in.fail();
   }
-  if (!in.at_end()) return crdt::Error("a message that was kept is damaged");
+  if (!in.at_end()) return crdt::Error("the stored reply is corrupt");
   return message;
 }
 

@@ -145,7 +145,7 @@ ApiOutcome read_answer(int status, std::string_view body) {
   const ApiVerdict verdict = classify_error(error);
   if (verdict == ApiVerdict::kDone) return {verdict, {}, std::string(body)};
   return {verdict,
-          error.empty() ? "an error without a name" : std::move(error),
+          error.empty() ? "unspecified error" : std::move(error),
           {},
           string_at(*answer, "needed")};
 }

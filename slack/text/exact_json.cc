@@ -1,5 +1,6 @@
 #include "slack/text/exact_json.h"
 
+#include <cstdint>
 #include <nlohmann/json.hpp>
 #include <utility>
 #include <vector>
@@ -7,7 +8,7 @@
 namespace slack {
 namespace {
 
-class ExactTreeBuilder final : public nlohmann::json::json_sax_t {
+class ExactTreeBuilder : public nlohmann::json::json_sax_t {
  public:
   using Json = nlohmann::json;
 
@@ -38,6 +39,16 @@ class ExactTreeBuilder final : public nlohmann::json::json_sax_t {
     return true;
   }
 
+ protected:
+  // Called before a value is added to the tree. Returns false to stop.
+  virtual bool begin_value() { return true; }
+  // Called when a value is complete. Returns false to stop.
+  virtual bool end_value() { return true; }
+
+  Json& root() { return root_; }
+  // The unfinished objects and arrays, outermost first.
+  [[nodiscard]] const std::vector<Json*>& unfinished() const { return open_; }
+
  private:
   Json& next_slot() {
     if (open_.empty()) return root_;
@@ -46,8 +57,9 @@ class ExactTreeBuilder final : public nlohmann::json::json_sax_t {
   }
 
   bool add(Json value) {
+    if (!begin_value()) return false;
     next_slot() = std::move(value);
-    return true;
+    return end_value();
   }
 
   bool add_number(std::string_view text) {
@@ -55,19 +67,61 @@ class ExactTreeBuilder final : public nlohmann::json::json_sax_t {
   }
 
   bool open(Json container) {
+    if (!begin_value()) return false;
     open_.push_back(&(next_slot() = std::move(container)));
     return open_.size() <= nesting_max_;
   }
 
   bool close() {
     open_.pop_back();
-    return true;
+    return end_value();
   }
 
   std::size_t nesting_max_;
   Json root_;
   std::vector<Json*> open_;
   std::string key_;
+};
+
+// Removes each item of one array from the tree as soon as the item is complete.
+class JsonItemReader final : public ExactTreeBuilder {
+ public:
+  JsonItemReader(std::string_view name, const OnJsonItem& visit)
+      : ExactTreeBuilder(kJsonNestingMax), name_(name), visit_(visit) {}
+
+  JsonItems read(std::string_view text) {
+    if (!Json::sax_parse(text, this)) return failure_;
+    return child(root(), name_).is_array() ? JsonItems::kDone : JsonItems::kInvalid;
+  }
+
+ private:
+  bool in_the_array() {
+    return unfinished().size() == 2 && unfinished().back()->is_array() &&
+           unfinished().back() == member(root(), name_);
+  }
+
+  bool begin_value() override {
+    if (in_the_array()) held_before_item_ = held_;
+    if (++held_ <= kJsonValuesMax) return true;
+    failure_ = JsonItems::kTooMany;
+    return false;
+  }
+
+  bool end_value() override {
+    if (!in_the_array()) return true;
+    Json& items = *unfinished().back();
+    const bool proceed = visit_(items.back());
+    items.clear();
+    held_ = held_before_item_;
+    if (!proceed) failure_ = JsonItems::kStopped;
+    return proceed;
+  }
+
+  std::string_view name_;
+  const OnJsonItem& visit_;
+  std::size_t held_ = 0;
+  std::size_t held_before_item_ = 0;
+  JsonItems failure_ = JsonItems::kInvalid;
 };
 
 void append_exact_json(std::string& out, const nlohmann::json& value) {
@@ -92,6 +146,11 @@ std::optional<nlohmann::json> parse_exact_json(std::string_view text, std::size_
   ExactTreeBuilder builder(nesting_max);
   if (!nlohmann::json::sax_parse(text, &builder)) return std::nullopt;
   return builder.take();
+}
+
+JsonItems read_json_items(std::string_view text, std::string_view name, const OnJsonItem& visit) {
+  if (json_limit_exceeded(text, SIZE_MAX)) return JsonItems::kInvalid;
+  return JsonItemReader(name, visit).read(text);
 }
 
 std::string exact_json_text(const nlohmann::json& value) {

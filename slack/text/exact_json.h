@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
@@ -15,9 +16,19 @@
 
 namespace slack {
 
-// Accepts what parse_json() accepts, which includes a leading byte order mark.
+// Accepts what parse_json() accepts, which includes a leading byte order mark. It does not limit
+// the number of values, so the caller must limit the size of untrusted text.
 [[nodiscard]] std::optional<nlohmann::json> parse_exact_json(
     std::string_view text, std::size_t nesting_max = kJsonNestingMax);
+
+enum class JsonItems { kDone, kStopped, kInvalid, kTooMany };
+using OnJsonItem = std::function<bool(const nlohmann::json& item)>;  // Returns false to stop.
+
+// Visits the items of the array `name` in the object `text`, holding only one item at a time.
+// Returns kTooMany rather than hold more than kJsonValuesMax values, and kInvalid if the text is
+// malformed or lacks the array. Items before a syntax error have been visited by then.
+[[nodiscard]] JsonItems read_json_items(std::string_view text, std::string_view name,
+                                        const OnJsonItem& visit);
 
 // Equals json_text() for a tree without binary nodes.
 [[nodiscard]] std::string exact_json_text(const nlohmann::json& value);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -146,14 +147,15 @@ class JsonNodeBuilder {
   crdt::Error error_;
 };
 
-crdt::Result<void> refuse_duplicate_keys(const JsonNode& node, const std::string& path) {
+// Returns the path of a repeated key below `node`. Paths are built only on the way back, because a
+// long key with many members would otherwise be copied for each of them.
+std::optional<std::string> find_duplicate_key(const JsonNode& node) {
   std::set<std::string_view> keys;
   for (const JsonNode& member : node.members) {
-    const std::string inner = path + '.' + member.key;
-    if (!keys.insert(member.key).second) return crdt::Error(inner + ": the key appears twice");
-    if (auto checked = refuse_duplicate_keys(member, inner); !checked) return checked;
+    if (!keys.insert(member.key).second) return '.' + member.key;
+    if (const auto inner = find_duplicate_key(member)) return '.' + member.key + *inner;
   }
-  return {};
+  return std::nullopt;
 }
 
 }  // namespace
@@ -174,7 +176,9 @@ crdt::Result<JsonNode> read_json_file(std::string_view bytes) {
 crdt::Result<nlohmann::json> parse_json_file(std::string_view bytes) {
   const auto root = read_json_file(bytes);
   if (!root) return root.error();
-  if (const auto checked = refuse_duplicate_keys(*root, "$"); !checked) return checked.error();
+  if (const auto path = find_duplicate_key(*root)) {
+    return crdt::Error('$' + *path + ": the key appears twice");
+  }
   return {boost::system::in_place_value, nlohmann::json::parse(decode_json_text(bytes).value())};
 }
 

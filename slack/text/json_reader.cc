@@ -7,32 +7,61 @@
 namespace slack {
 namespace {
 
-// The deepest nesting of brackets outside of strings. Exact for valid JSON; for other text it only
-// has to end.
-std::size_t nesting_of(std::string_view text) {
+// The parser's error message spells out the text since the last string, in 8 bytes for each line
+// break or tab.
+constexpr std::size_t kJsonControlsMax = 1 << 20;
+
+struct JsonExtent {
+  std::size_t nesting = 0;
+  std::size_t values = 1;
+  std::size_t controls = 0;  // The most control characters between two strings.
+};
+
+// Exact for valid JSON. For other text, it bounds what the parser builds before it fails.
+JsonExtent json_extent_of(std::string_view text) {
+  JsonExtent extent;
   std::size_t depth = 0;
-  std::size_t deepest = 0;
+  std::size_t controls = 0;
   bool in_string = false;
+  bool expects_item = false;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const char c = text[i];
     if (in_string) {
       if (c == '\\') ++i;
       if (c == '"') in_string = false;
-    } else if (c == '"') {
-      in_string = true;
-    } else if (c == '[' || c == '{') {
-      deepest = std::max(deepest, ++depth);
-    } else if ((c == ']' || c == '}') && depth > 0) {
-      --depth;
+      continue;
     }
+    if (static_cast<unsigned char>(c) < ' ')
+      extent.controls = std::max(extent.controls, ++controls);
+    if (static_cast<unsigned char>(c) <= ' ') continue;
+    const bool opens = c == '[' || c == '{';
+    const bool closes = c == ']' || c == '}';
+    if (expects_item && !closes) ++extent.values;
+    expects_item = opens || c == ',';
+    in_string = c == '"';
+    if (in_string) controls = 0;
+    if (opens) extent.nesting = std::max(extent.nesting, ++depth);
+    if (closes && depth > 0) --depth;
   }
-  return deepest;
+  return extent;
 }
 
 }  // namespace
 
+std::optional<std::string> json_limit_exceeded(std::string_view text, std::size_t values_max) {
+  const JsonExtent extent = json_extent_of(text);
+  if (extent.nesting > kJsonNestingMax) {
+    return "is nested more than " + std::to_string(kJsonNestingMax) + " levels deep";
+  }
+  if (extent.controls > kJsonControlsMax) {
+    return "has more than " + std::to_string(kJsonControlsMax) + " line breaks and tabs in a row";
+  }
+  if (extent.values <= values_max) return std::nullopt;
+  return "has more than " + std::to_string(values_max) + " JSON values";
+}
+
 std::optional<nlohmann::json> parse_json(std::string_view text) {
-  if (nesting_of(text) > kJsonNestingMax) return std::nullopt;
+  if (json_limit_exceeded(text)) return std::nullopt;
   nlohmann::json value = nlohmann::json::parse(text, nullptr, false);
   if (value.is_discarded()) return std::nullopt;
   return value;

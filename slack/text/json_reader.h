@@ -15,8 +15,15 @@ namespace slack {
 // megabyte of brackets would take through the end of the stack.
 inline constexpr std::size_t kJsonNestingMax = 128;
 
-// nullopt unless `text` is exactly one JSON value in valid UTF-8, nested kJsonNestingMax deep at
-// most.
+// A value takes up to 130 bytes in a tree, and as few as 2 in the text. The largest document in an
+// export has 811,000 values.
+inline constexpr std::size_t kJsonValuesMax = 850'000;
+
+// Names the limit that `text` exceeds, as in "has more than 850000 JSON values". Builds no tree.
+[[nodiscard]] std::optional<std::string> json_limit_exceeded(
+    std::string_view text, std::size_t values_max = kJsonValuesMax);
+
+// Returns nothing unless `text` is exactly one JSON value in valid UTF-8, within those limits.
 [[nodiscard]] std::optional<nlohmann::json> parse_json(std::string_view text);
 
 [[nodiscard]] std::string string_at(const nlohmann::json& object, std::string_view name);

@@ -73,7 +73,7 @@ TEST_F(Forget, APeerThatWasAwayForgetsTooAndWhatItBringsOfTheChannelGoes) {
   ASSERT_THAT(cluster.send(3, Said{.text = "add secret typed apart", .channel = "room"}),
               HasSubstr("secret typed apart"));
   EXPECT_THAT(forget(1, name_of("room"), "all", 3),
-              AllOf(HasSubstr("forgotten: 5 tasks"), HasSubstr("not known to be durable on")));
+              AllOf(HasSubstr("Purged 5 tasks"), HasSubstr("not known to be durable on")));
   EXPECT_THAT(cluster.list(2, "room"), Not(HasSubstr("secret")));
   EXPECT_THAT(cluster.list(3, "room"), HasSubstr("secret")) << "it has not heard";
 
@@ -106,7 +106,7 @@ TEST_F(Forget, APeerThatIsKilledWhileABigChannelGoesShowsNothingOfItWhenItIsBack
   ASSERT_EQ(cluster.settle(), "");
   const auto records = status(1)["records"].get<int>();
   ASSERT_GE(records, 2 * kTasks);
-  EXPECT_THAT(forget(1, name_of("room"), "local", 0), HasSubstr("forgotten: 300 tasks"));
+  EXPECT_THAT(forget(1, name_of("room"), "local", 0), HasSubstr("Purged 300 tasks"));
   for (int round = 0; round < 3; ++round) {
     for (const int peer : {1, 2}) {
       cluster.peers().kill(peer);

@@ -114,7 +114,7 @@ CLI::App* add_config_command(CLI::App& config, const char* name, const char* wha
                              int (*run)(const ConfigOptions&)) {
   CLI::App* command = config.add_subcommand(name, what);
   add_admin_options(*command, options->admin);
-  command->add_flag("--json", options->json, "print the answer as it came");
+  command->add_flag("--json", options->json, "Print the peer's response as JSON");
   command->callback([options, &action, run] {
     require_peer(options->admin);
     action = [options, run] { return run(*options); };
@@ -126,7 +126,7 @@ CLI::App* add_one(CLI::App& config, const char* name, const char* what,
                   const std::shared_ptr<ConfigOptions>& options, Action& action,
                   int (*run)(const ConfigOptions&)) {
   CLI::App* command = add_config_command(config, name, what, options, action, run);
-  command->add_option("key", options->key, "a name of yours, such as oncall/channel")
+  command->add_option("key", options->key, "Key, such as oncall/channel")
       ->required()
       ->check([](const std::string& key) { return std::string(key.empty() ? "is empty" : ""); });
   return command;
@@ -135,53 +135,49 @@ CLI::App* add_one(CLI::App& config, const char* name, const char* what,
 void add_config_list(CLI::App& config, Action& action) {
   auto options = std::make_shared<ConfigOptions>();
   CLI::App* command = add_config_command(
-      config, "list", "print keys and values, separated by a tab", options, action, list_keys);
-  command->add_option("prefix", options->key, "only keys that start with this");
-  command->footer("Example:\n  muster config list oncall/ --config /var/lib/muster/config.json");
+      config, "list", "Print keys and values, separated by a tab", options, action, list_keys);
+  command->add_option("prefix", options->key, "Only keys with this prefix");
+  command->footer("Example:\n  muster config list oncall/");
 }
 
 void add_config_delete(CLI::App& config, Action& action) {
   auto options = std::make_shared<ConfigOptions>();
   CLI::App* command =
-      add_one(config, "delete", "delete a key, on every peer", options, action, delete_key);
+      add_one(config, "delete", "Delete a key on every peer", options, action, delete_key);
   command->add_option("--if-version", options->if_version,
-                      "only if the key is at this version here");
+                      "Delete the key only if it has this version on this peer");
   add_wait_options(*command, options->wait);
-  command->footer(
-      "A value that another peer sets concurrently survives the deletion.\n\n" +
-      std::string(wait_help()) +
-      "\nExample:\n  muster config delete oncall/channel --config /var/lib/muster/config.json");
+  command->footer("A value that another peer sets concurrently survives the deletion.\n\n" +
+                  std::string(wait_help()) + "\nExample:\n  muster config delete oncall/channel");
 }
 
 }  // namespace
 
 void add_config(CLI::App& app, Action& action) {
   CLI::App* config =
-      app.add_subcommand("config", "incident settings and your own keys, on every peer");
+      app.add_subcommand("config", "Manage incident settings and other replicated keys");
   config->require_subcommand(1);
   config->footer(
       "Muster reads incident/settings and incident/playbooks/NAME. Other keys are yours.\n"
       "A peer's own settings are in its configuration file.\n\n"
-      "Example:\n  muster config set oncall/channel C012AB3CD --config "
-      "/var/lib/muster/config.json");
+      "Example:\n  muster config set oncall/channel C012AB3CD");
   auto getting = std::make_shared<ConfigOptions>();
-  add_one(*config, "get", "a key's value; its version goes to standard error", getting, action, get)
-      ->footer("Example:\n  muster config get oncall/channel --config /var/lib/muster/config.json");
+  add_one(*config, "get", "Print a key's value, and its version on standard error", getting, action,
+          get)
+      ->footer("Example:\n  muster config get oncall/channel");
   auto setting = std::make_shared<ConfigOptions>();
-  CLI::App* command = add_one(*config, "set", "set a key, on every peer", setting, action, set);
-  command->add_option("value", setting->value, "JSON, or a text")->required();
-  command->add_option("--if-version", setting->if_version,
-                      "only if the key is at this version here; '' for a key that must be new");
+  CLI::App* command = add_one(*config, "set", "Set a key on every peer", setting, action, set);
+  command->add_option("value", setting->value, "JSON value; other text is stored as a string")
+      ->required();
+  command->add_option(
+      "--if-version", setting->if_version,
+      "Set the key only if it has this version on this peer; '' requires a new key");
   add_wait_options(*command, setting->wait);
   command->footer(
-      "--if-version is judged by what the asked peer holds: on two sides of a split both may set\n"
-      "a key, and then it shows both values until it is set again. --wait all leaves less room\n"
-      "for that.\n\n" +
+      "--if-version is checked on one peer only. Both sides of a network partition can set a key,\n"
+      "which then shows both values until it is set again. --wait all makes this less likely.\n\n" +
       std::string(wait_help()) +
-      "\nExample:\n  muster config set oncall/channel C012AB3CD --config "
-      "/var/lib/muster/config.json "
-      "\\\n"
-      "    --if-version '' --wait all");
+      "\nExample:\n  muster config set oncall/channel C012AB3CD --if-version '' --wait all");
   add_config_list(*config, action);
   add_config_delete(*config, action);
   add_config_watch(*config, action);

@@ -51,16 +51,15 @@ int watch_config(const WatchOptions& options) {
 
 void add_config_watch(CLI::App& config, Action& action) {
   auto options = std::make_shared<WatchOptions>();
-  CLI::App* command = config.add_subcommand("watch", "print keys and values, then every change");
+  CLI::App* command = config.add_subcommand("watch", "Print keys and values, then every change");
   add_stream_options(*command, options->stream);
-  command->add_option("prefix", options->prefix, "only keys that start with this");
-  command->add_flag("--json", options->json, "print one JSON object per line");
+  command->add_option("prefix", options->prefix, "Only keys with this prefix");
+  command->add_flag("--json", options->json, "Print one JSON object per line");
   command->footer(
       "Lines are \"set KEY VALUE\" or \"delete KEY\", separated by tabs. The line \"synced\" "
       "follows\n"
       "the current values.\n\n" +
-      std::string(failover_help()) +
-      "Example:\n  muster config watch oncall/ --config /var/lib/muster/config.json");
+      std::string(failover_help()) + "Example:\n  muster config watch oncall/");
   command->callback([options, &action] {
     require_peer(options->stream.admin);
     action = [options] { return watch_config(*options); };

@@ -37,7 +37,7 @@ crdt::Result<std::string> events_target(const EventsOptions& options) {
     if (const auto day = slack::parse_date(*options.since)) {
       since = std::chrono::sys_seconds(*day).time_since_epoch().count();
     }
-    if (!since) return crdt::Error("--since is a date such as 2026-01-31, or Unix seconds");
+    if (!since) return crdt::Error("--since must be a date such as 2026-01-31, or Unix seconds");
     target += "&since=" + std::to_string(*since);
   }
   return {boost::system::in_place_value, std::move(target)};
@@ -69,18 +69,17 @@ int print_events(const EventsOptions& options) {
 void add_events(CLI::App& app, Action& action) {
   auto options = std::make_shared<EventsOptions>();
   CLI::App* command =
-      app.add_subcommand("events", "print incident events, for outside read models");
+      app.add_subcommand("events", "Print incident events for external read models");
   add_stream_options(*command, options->stream);
-  command->add_flag("-f,--follow", options->follow, "then print new events as they happen");
-  command->add_option("--type", options->type, "only these types, such as task.added,incident.*");
-  command->add_option("--incident", options->incident, "only this one, such as T012AB/C034CD");
-  command->add_option("--since", options->since, "only from this UTC date or Unix time on");
-  command->add_flag("--json", options->json, "print one JSON object per line");
+  command->add_flag("-f,--follow", options->follow, "Keep printing new events as they happen");
+  command->add_option("--type", options->type, "Only these types, such as task.added,incident.*");
+  command->add_option("--incident", options->incident, "Only this incident, such as T012AB/C034CD");
+  command->add_option("--since", options->since, "Only events since this UTC date or Unix time");
+  command->add_flag("--json", options->json, "Print one JSON object per line");
   command->footer(
       "Columns are time, incident, actor, type, task number, subject and new value, separated by\n"
       "tabs. Events contain the text of private incidents, so this needs an operator's token.\n\n" +
-      std::string(failover_help()) +
-      "Example:\n  muster events --since 2026-01-31 --follow --config /var/lib/muster/config.json");
+      std::string(failover_help()) + "Example:\n  muster events --since 2026-01-31 --follow");
   command->callback([options, &action] {
     require_peer(options->stream.admin);
     action = [options] { return print_events(*options); };

@@ -26,17 +26,18 @@ struct ForgetOptions {
 };
 
 constexpr const char* kForgetHelp =
-    R"(--before: events of the timeline and answers given, in all channels; tasks stay.
---channel: the tasks, events and answers of one channel, all that was made until now.
+    R"(--before purges timeline events and stored replies in all channels. Tasks are kept. The last
+25 hours cannot be purged this way.
+--channel purges the tasks, events and replies that one channel has now. If this peer has had no
+request from Slack for ten minutes, the purge ends at the newest data that this peer has.
 
-What is younger than 25 hours cannot be forgotten with --before. Whoever has taken it
-refuses and hides what is forgotten from then on, and removes its rows within a day; the
-octets lie in the files of the store until others are written there. A peer that is away
-takes it when it comes, and what it brings of it is forgotten, too; so is what an import or
-a restored backup brings. Where Slack has sent this peer nothing for ten minutes, --channel
-ends at the newest that this peer holds. It cannot reach: messages in Slack; what was typed
-in another channel; and backups and exports that were made before, or on the same day: a
-cluster that is restored whole from one, or another cluster that imports one, has it again.
+A peer hides purged data at once and deletes its rows within a day. The bytes stay in the store's
+files until they are overwritten. An unreachable peer purges the data when it reconnects. Purged
+data that arrives later, from a peer, an import or a restored backup, is purged again.
+
+This does not remove Slack messages, text typed in other channels, the audit log, or backups and
+exports made before the purge or on the same day. Restoring a whole cluster from such a file, or
+importing it into another cluster, brings the data back.
 
 )";
 
@@ -45,7 +46,7 @@ crdt::Result<std::int64_t> first_second_of(const std::string& date) {
   if (const auto day = slack::parse_date(date)) {
     return std::chrono::sys_seconds(*day).time_since_epoch().count();
   }
-  return crdt::Error("\"" + date + "\" is no date; write it as 2026-01-31");
+  return crdt::Error("\"" + date + "\" is not a valid date; use the form 2026-01-31");
 }
 
 // Whether the person at the terminal means it.
@@ -53,28 +54,29 @@ crdt::Result<void> confirm(const ForgetOptions& options) {
   if (options.yes) return {};
   const std::string& what = options.channel.empty() ? options.before : options.channel;
   if (::isatty(STDIN_FILENO) != 1) {
-    return crdt::Error("nobody is there to be asked; add --yes if " + what +
-                       " is to be forgotten for ever");
+    return crdt::Error("cannot ask for confirmation without a terminal; add --yes to purge " +
+                       what + " permanently");
   }
-  std::cerr << (options.channel.empty() ? "All events and answers before " + what
-                                        : "All tasks, events and answers of channel " + what)
-            << " will be forgotten on every peer, for ever.\nType " << what << " to go on: ";
+  std::cerr << (options.channel.empty() ? "All events and replies before " + what
+                                        : "All tasks, events and replies of channel " + what)
+            << " will be permanently purged from every peer.\nType " << what << " to continue: ";
   std::string typed;
   std::getline(std::cin, typed);
   if (typed == what) return {};
-  return crdt::Error("nothing was forgotten");
+  return crdt::Error("the confirmation did not match; nothing was purged");
 }
 
 void print(const nlohmann::json& answer, const ForgetOptions& options) {
   const auto tasks = answer.find("tasks");
   if (tasks != answer.end()) {
-    std::cout << "forgotten: " << plural(tasks->get<std::uint64_t>(), "task")
-              << " and all events and answers of the channel\n";
+    std::cout << "Purged " << plural(tasks->get<std::uint64_t>(), "task")
+              << " and all events and replies of the channel.\n";
   } else {
-    std::cout << "forgotten: all events and answers before that day\n";
+    std::cout << "Purged all events and replies before that day.\n";
   }
   print_wait(answer.at("wait"), options.wait);
-  std::cout << "Whoever has it refuses and hides them, and removes their rows within a day.\n";
+  std::cout
+      << "Each peer hides the data when it receives the purge, and deletes it within a day.\n";
 }
 
 int forget(const ForgetOptions& options) {
@@ -102,23 +104,22 @@ int forget(const ForgetOptions& options) {
 
 void add_forget(CLI::App& app, Action& action) {
   auto options = std::make_shared<ForgetOptions>();
-  CLI::App* command =
-      app.add_subcommand("forget", "forget old events, or a channel, on every peer");
-  auto* what = command->add_option_group("what", "What is to be forgotten");
+  CLI::App* command = app.add_subcommand("forget", "Purge old events or a channel from every peer");
+  auto* what = command->add_option_group("what", "Data to purge");
   what->add_option("--before", options->before,
-                   "events and answers from before this day (UTC), such as 2026-01-31");
+                   "Purge events and replies from before this UTC date, such as 2026-01-31");
   what->add_option("--channel", options->channel,
-                   "all of one channel: WORKSPACE/CHANNEL, such as T024BE7LD/C061EG9T2");
+                   "Purge one channel, given as WORKSPACE/CHANNEL, such as T024BE7LD/C061EG9T2");
   what->require_option(1);
   what->set_help_flag();  // The command has one.
-  command->add_flag("--yes", options->yes, "do not ask");
-  command->add_flag("--json", options->json, "print what the peer answers");
+  command->add_flag("--yes", options->yes, "Do not ask for confirmation");
+  command->add_flag("--json", options->json, "Print the peer's response as JSON");
   add_wait_options(*command, options->wait);
   add_admin_options(*command, options->admin);
   command->footer(std::string(kForgetHelp) + wait_help() +
                   "\nExamples:\n"
-                  "  muster forget --before 2026-01-31 --data /var/lib/muster/store\n"
-                  "  muster forget --channel T024BE7LD/C061EG9T2 --wait all --data DIR");
+                  "  muster forget --before 2026-01-31\n"
+                  "  muster forget --channel T024BE7LD/C061EG9T2 --wait all");
   command->callback([options, &action] {
     require_peer(options->admin);
     action = [options] { return forget(*options); };

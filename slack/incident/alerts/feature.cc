@@ -16,7 +16,8 @@ namespace {
 
 constexpr std::string_view kAlertmanagerPath = "/api/v1/alerts/alertmanager";
 constexpr std::string_view kGrafanaPath = "/api/v1/alerts/grafana";
-constexpr std::size_t kRepairsWaitingMax = 2000;  // Beyond this, the log waits.
+constexpr std::size_t kAlertBodyBytesMax = 1 << 20;  // 200 alerts of 5 KiB.
+constexpr std::size_t kRepairsWaitingMax = 2000;     // Beyond this, the log waits.
 
 // Indexed by IntakeAction.
 constexpr std::array<std::string_view, 6> kIntakeActionNames{"ignored", "unmatched", "repeated",
@@ -27,9 +28,12 @@ class AlertFeature final : public Feature {
   [[nodiscard]] Manifest manifest() const override {
     return {
         .name = "alerts",
-        .routes = {{"POST", kAlertmanagerPath, Access::kAlerts, "Receive alerts from Alertmanager"},
-                   {"POST", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana"},
-                   {"PUT", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana"}},
+        .routes = {{"POST", kAlertmanagerPath, Access::kAlerts, "Receive alerts from Alertmanager",
+                    kAlertBodyBytesMax},
+                   {"POST", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana",
+                    kAlertBodyBytesMax},
+                   {"PUT", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana",
+                    kAlertBodyBytesMax}},
         .key_prefixes = {kGroupKeyPrefix, kUnmatchedKey, kChannelKeyPrefix},
         .initial_rows = 10'000,  // As for boards.
         .counters = {

@@ -19,6 +19,9 @@ struct ApiRoute {
 
 constexpr std::string_view kChangesPath = "/api/v1/changes";
 
+// The longest command, even if every character is escaped.
+constexpr std::size_t kApiBodyBytesMax = 128 << 10;
+
 constexpr ApiRoute kApiRoutes[] = {
     {"GET", kChangesPath, "Wait for a change; ?version=V&incident=ID"},
     {"GET", "/api/v1/people", "List known Slack users; ?q=TEXT", get_people},
@@ -44,8 +47,10 @@ class ApiFeature final : public Feature {
   [[nodiscard]] Manifest manifest() const override {
     Manifest manifest{.name = "api"};
     for (const ApiRoute& route : kApiRoutes) {
-      const Access access = route.method == "GET" ? Access::kViewer : Access::kResponder;
-      manifest.routes.push_back({route.method, route.path, access, route.description});
+      const bool reads = route.method == "GET";
+      manifest.routes.push_back({route.method, route.path,
+                                 reads ? Access::kViewer : Access::kResponder, route.description,
+                                 reads ? kSmallBodyBytesMax : kApiBodyBytesMax});
     }
     return manifest;
   }

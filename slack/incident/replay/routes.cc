@@ -88,13 +88,16 @@ void show_model(FeatureContext& context, ReadModels& models, const DeclaredModel
   if (!asked) respond(error_response(503, asked.error().message));
 }
 
-RouteResponse replay_model(FeatureContext& context, ReadModels& models,
-                           const DeclaredModel& model) {
+RouteResponse replay_model(FeatureContext& context, ReadModels& models, const DeclaredModel& model,
+                           const Audit& audit) {
   const bool stored =
       context.update(std::string(kReplayDocumentPrefix) + model.name, context.now().wall,
                      [](crdt::Edit& edit) { edit.write("requested", ""); });
-  if (!stored || !models.catalog()) return error_response(503, "the request could not be stored");
-  context.log(context.trace(), "replaying the read model " + model.name + " on all peers");
+  if (!stored) return error_response(503, "the request could not be stored");
+  audit({"model.replay", model.name});
+  if (const auto catalog = models.catalog(); !catalog) {
+    return error_response(503, catalog.error().message + "; try another peer");
+  }
   return json_response(describe_model(model, models.freshness_of(model.name)));
 }
 
@@ -142,7 +145,8 @@ void serve_model_route(FeatureContext& context, ReadModels& models, const RouteR
   if (!model->error.empty()) {
     return respond(error_response(409, "this peer does not run the model: " + model->error));
   }
-  if (request.route.path == kReplayPath) return respond(replay_model(context, models, *model));
+  if (request.route.path == kReplayPath)
+    return respond(replay_model(context, models, *model, request.audit));
   show_model(context, models, *model, request.query, respond);
 }
 

@@ -90,15 +90,14 @@ void AdminCheck::check_workspace(const Tenant& tenant, const std::string& user,
 
 void AdminCheck::check_role(const std::string& installation, const std::string& user,
                             const Respond& refuse, const OnAdmin& accept) {
-  const auto described = [=, this](const ApiOutcome& outcome) {
+  const auto described = [=](const ApiOutcome& outcome) {
     if (outcome.verdict != ApiVerdict::kDone && outcome.error != "user_not_found")
       return refuse(unverified(outcome.error));
     if (!administers(child(outcome.json(), "user"), installation)) {
       return refuse(error_response(
           403, "only an admin or owner of " + installation + " may onboard its users"));
     }
-    context_.log({}, "admin " + user + " of " + installation + " called /onboard");
-    accept(installation);
+    accept(installation, user);
   };
   context_.call_soon({installation, kUserInfo}, json_text({{"user", user}}), described);
 }

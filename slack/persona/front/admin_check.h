@@ -18,7 +18,7 @@ namespace slack::persona {
 
 class AdminCheck {
  public:
-  using OnAdmin = std::function<void(const std::string& installation)>;
+  using OnAdmin = std::function<void(const std::string& installation, const std::string& user)>;
 
   AdminCheck(FeatureContext& context, Workspaces& workspaces)
       : context_(context), workspaces_(workspaces) {}

@@ -17,7 +17,8 @@ constexpr std::string_view kExportRoute = "/personas/export";
 constexpr std::string_view kPictureRoute = "/personas/picture";
 constexpr std::string_view kRemoveRoute = "/personas/remove";
 
-constexpr std::size_t kOnboardBytesMax = 1 << 20;
+constexpr std::size_t kOnboardBytesMax = 1 << 20;        // `muster onboard` splits a larger file.
+constexpr std::size_t kPictureUploadBytesMax = 1 << 20;  // A converted picture has up to 768 KiB.
 constexpr std::size_t kCursorBytesMax = 2 * kSlackIdCharsMax + 1;
 
 bool is_set(const Form& query, std::string_view flag) {
@@ -33,13 +34,16 @@ RouteResponse not_stored() {
 
 std::vector<Route> PersonaApi::routes() {
   return {
-      {"POST", kOnboardRoute, Access::kPublic},
-      {"POST", kOnboardRoute, Access::kOperator, "adds the pairs in users.json; ?team&dry_run"},
-      {"GET", kListRoute, Access::kReader, "users and their pairs; ?team&user&after"},
-      {"GET", kExportRoute, Access::kOperator, "the pairs as users.json; ?team&after&stored"},
-      {"GET", kPictureRoute, Access::kReader, "a stored picture; ?hash"},
-      {"POST", kPictureRoute, Access::kOperator, "sets a pair's picture; ?team&user&emoji"},
-      {"POST", kRemoveRoute, Access::kOperator, "removes a pair or a user; ?team&user&emoji"},
+      {"POST", kOnboardRoute, Access::kPublic, {}, kOnboardBytesMax},
+      {"POST", kOnboardRoute, Access::kOperator, "Add the pairs in users.json; ?team&dry_run",
+       kOnboardBytesMax},
+      {"GET", kListRoute, Access::kReader, "List users and their pairs; ?team&user&after"},
+      {"GET", kExportRoute, Access::kOperator,
+       "Export the pairs as users.json; ?team&after&stored"},
+      {"GET", kPictureRoute, Access::kReader, "Read a stored picture; ?hash"},
+      {"POST", kPictureRoute, Access::kOperator, "Set a pair's picture; ?team&user&emoji",
+       kPictureUploadBytesMax},
+      {"POST", kRemoveRoute, Access::kOperator, "Remove a pair or a user; ?team&user&emoji"},
       {"GET", "/api/v1/personas", Access::kReader, "Same as /personas"},
       {"GET", "/api/v1/personas/picture", Access::kReader, "Same as /personas/picture"},
   };
@@ -72,15 +76,13 @@ crdt::Result<PersonaApi::Call> PersonaApi::read_call(const RouteRequest& request
   call.stored = is_set(request.query, "stored");
   call.from_operator = request.route.access != Access::kPublic;
   call.body = request.body;
+  call.audit = request.audit;
   return call;
 }
 
 void PersonaApi::serve(const RouteRequest& request, const Respond& respond) {
   std::string_view path = request.route.path;
   if (path.starts_with(kApiPrefix)) path.remove_prefix(kApiPrefix.size() - 1);
-  if (path == kOnboardRoute && request.body.size() > kOnboardBytesMax) {
-    return respond(error_response(413, "the file exceeds 1 MiB; split it, or use muster onboard"));
-  }
   auto call = read_call(request);
   if (!call) return respond(error_response(400, call.error().message));
   call->respond = respond;
@@ -110,13 +112,19 @@ void PersonaApi::with_team(const std::string& team, const Respond& respond,
 }
 
 void PersonaApi::onboard_as_admin(std::string_view token, const Call& call) {
-  admins_.authenticate(token, call.respond, [this, call = call](const std::string& own) mutable {
-    if (!call.team.empty() && call.team != own) {
-      return call.respond(error_response(403, "you may onboard only the users of " + own));
-    }
-    call.team = own;
-    onboard(call);
-  });
+  admins_.authenticate(
+      token, call.respond,
+      [this, call = call](const std::string& own, const std::string& admin) mutable {
+        if (!call.team.empty() && call.team != own) {
+          return call.respond(error_response(403, "you may onboard only the users of " + own));
+        }
+        call.team = own;
+        call.audit = [audit = call.audit, admin](AuditEvent event) {
+          event.slack_user = admin;
+          audit(event);
+        };
+        onboard(call);
+      });
 }
 
 void PersonaApi::onboard(const Call& call) {
@@ -128,7 +136,7 @@ void PersonaApi::onboard(const Call& call) {
                                        "the file is for " + file->team + ", not for " + team));
   }
   const auto origin = call.from_operator ? PictureOrigin::kOperator : PictureOrigin::kUser;
-  OnboardRequest request{*std::move(file), origin, call.dry_run, call.respond};
+  OnboardRequest request{*std::move(file), origin, call.dry_run, call.respond, call.audit};
   with_team(team, call.respond,
             [this, request = std::move(request)](const std::string& found) mutable {
               request.file.team = found;
@@ -157,15 +165,16 @@ void PersonaApi::upload_picture(const Call& call) {
     return call.respond(error_response(400, "the parameters user and emoji are required"));
   }
   const auto converted = [this, account = Account{call.team, call.user}, emoji = call.emoji,
-                          respond = call.respond](const PictureOutcome& outcome) {
-    if (outcome.error.empty()) return respond(store_upload(account, emoji, outcome.picture));
+                          respond = call.respond,
+                          audit = call.audit](const PictureOutcome& outcome) {
+    if (outcome.error.empty()) return respond(store_upload(account, emoji, outcome.picture, audit));
     respond(error_response(outcome.temporary ? 503 : 422, outcome.error));
   };
   context_.convert_picture(call.team, {PictureOrigin::kUpload, call.body}, converted);
 }
 
 RouteResponse PersonaApi::store_upload(const Account& account, const std::string& emoji,
-                                       const Picture& picture) {
+                                       const Picture& picture, const Audit& audit) {
   auto current = store_.user(account);
   if (!current) return not_stored();
   if (current->mode == Mode::kDisconnecting)
@@ -182,6 +191,7 @@ RouteResponse PersonaApi::store_upload(const Account& account, const std::string
   };
   const bool unchanged = old.picture.hash == hash && !old.incoming && store_.picture(hash);
   if (!unchanged && !store_.add_picture(account, picture, assign)) return not_stored();
+  if (!unchanged) audit({"persona.picture", account.name(), {{"emoji", emoji}}});
   return json_response({{"picture", std::string(kStoredScheme) + hash}});
 }
 
@@ -200,7 +210,10 @@ RouteResponse PersonaApi::remove(const Call& call) {
       user.disconnect({overview.now, user.mode == Mode::kDisconnecting});
   });
   if (!stored) return not_stored();
-  if (found) return json_response({{"team", call.team}, {"user", call.user}});
+  if (found) {
+    call.audit({"persona.remove", account.name(), {{"emoji", call.emoji}}});
+    return json_response({{"team", call.team}, {"user", call.user}});
+  }
   return error_response(
       404, "user " + call.user + " of " + call.team +
                (call.emoji.empty() ? " is not onboarded" : " has no pair for " + call.emoji));

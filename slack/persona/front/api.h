@@ -27,6 +27,7 @@ class PersonaApi {
     bool from_operator = false;
     std::string body;
     Respond respond;
+    Audit audit;
   };
 
   [[nodiscard]] static crdt::Result<Call> read_call(const RouteRequest& request);
@@ -38,7 +39,7 @@ class PersonaApi {
   void submit_if_allowed(OnboardRequest request);
   void upload_picture(const Call& call);
   [[nodiscard]] RouteResponse store_upload(const Account& account, const std::string& emoji,
-                                           const Picture& picture);
+                                           const Picture& picture, const Audit& audit);
   [[nodiscard]] RouteResponse remove(const Call& call);
 
   FeatureContext& context_;

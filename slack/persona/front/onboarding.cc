@@ -37,6 +37,18 @@ std::size_t Onboarding::Job::apply(const UserEntry& entry, User& user) const {
   return count;
 }
 
+AuditEvent Onboarding::Job::audit_event() const {
+  std::string ids;
+  for (const auto& [user, entry] : request.file.users)
+    ids.append(ids.empty() ? "" : ",").append(user);
+  return {"persona.onboard",
+          request.file.team,
+          {{"users", std::to_string(request.file.users.size())},
+           {"user_ids", ids},
+           {"pairs", std::to_string(pairs)},
+           {"changed", std::to_string(changed)}}};
+}
+
 void Onboarding::submit(OnboardRequest request) {
   if (jobs_.size() >= kOnboardingsMax) {
     return request.respond(error_response(429, "too many files are being onboarded; try again"));
@@ -71,9 +83,12 @@ std::optional<RouteResponse> Onboarding::step(Job& job) {
   job.last_user = next->first;
   const Account account{file.team, next->first};
   if (!job.checked) return check(job, account, next->second);
-  if (store_.update(account, [&](User& user) { job.apply(next->second, user); }))
-    return std::nullopt;
-  return user_error(503, account, " could not be stored; send the file again");
+  if (!store_.update(account, [&](User& user) { job.apply(next->second, user); })) {
+    return user_error(503, account, " could not be stored; send the file again");
+  }
+  // The entry is stored with the first user, so a file that a crash interrupts has one too.
+  if (!std::exchange(job.audited, true)) job.request.audit(job.audit_event());
+  return std::nullopt;
 }
 
 std::optional<RouteResponse> Onboarding::check(Job& job, const Account& account,

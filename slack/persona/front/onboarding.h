@@ -16,6 +16,7 @@ struct OnboardRequest {
   PictureOrigin origin = PictureOrigin::kUser;
   bool dry_run = false;
   Respond respond;
+  Audit audit;
 };
 
 class Onboarding {
@@ -35,9 +36,11 @@ class Onboarding {
     std::size_t pairs = 0;
     std::size_t changed = 0;
     std::vector<std::string> pending{};
+    bool audited = false;
 
     // Returns the number of pairs that changed.
     std::size_t apply(const UserEntry& entry, User& user) const;
+    [[nodiscard]] AuditEvent audit_event() const;
   };
 
   // Each returns a response if the job has ended.

@@ -38,7 +38,7 @@ TEST_F(AdminApi, WithoutAKnownTokenNothingIsSaidNotEvenWhatThereIs) {
     EXPECT_THAT(refusal(ask(target, "Bearer guessed"), 401), HasSubstr("does not know this token"));
   }
   EXPECT_THAT(ask("/status").body, HasSubstr("\"admin_refused\":8"));
-  EXPECT_THAT(cluster.notices(0), Contains(HasSubstr("no known token")));
+  EXPECT_THAT(cluster.notices(0), Contains(HasSubstr("without a valid token")));
 }
 
 TEST_F(AdminApi, HealthNeedsNoToken) {

@@ -81,7 +81,7 @@ TEST_F(AdminConfig, NumbersKeepTheirSpelling) {
 }
 
 TEST_F(AdminConfig, ADeletedKeyIsAbsentEverywhereAndCanBeCreatedAgain) {
-  EXPECT_THAT(erase(0, "k").body, HasSubstr("nobody has set it"));
+  EXPECT_THAT(erase(0, "k").body, HasSubstr("it was never set"));
   const std::string version = json::parse(put(0, "k", {{"value", 1}}).body)["version"];
   EXPECT_EQ(erase(0, "k?if-version=stale").status, 400);
   EXPECT_EQ(erase(0, "k?if_version=stale").status, 409);
@@ -133,7 +133,7 @@ TEST_F(AdminConfig, ListsThePrefixInPages) {
   ASSERT_EQ(second["keys"].size(), 1U);
   EXPECT_EQ(second["keys"][0]["value"], node::kConfigPageKeys);
   EXPECT_FALSE(second.contains("next"));
-  EXPECT_THAT(list("prefix=a*").body, HasSubstr("a prefix has up to 128"));
+  EXPECT_THAT(list("prefix=a*").body, HasSubstr("a prefix can have up to 128"));
   EXPECT_EQ(list("after=%00").status, 400);
 }
 

@@ -106,7 +106,8 @@ TEST_F(ConfigWatch, AKeepAliveMovesTheIdPastOtherChanges) {
 }
 
 TEST_F(ConfigWatch, RefusesBadInput) {
-  EXPECT_THAT(StreamProbe(cluster, 0, "/watch?prefix=a*").reply().body, HasSubstr("a prefix has"));
+  EXPECT_THAT(StreamProbe(cluster, 0, "/watch?prefix=a*").reply().body,
+              HasSubstr("a prefix can have"));
   EXPECT_THAT(StreamProbe(cluster, 0, "/watch?key=a").reply().body,
               HasSubstr("this route takes prefix"));
   EXPECT_THAT(StreamProbe(cluster, 0, "/watch", "17").reply().body, HasSubstr("Last-Event-ID"));

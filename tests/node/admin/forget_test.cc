@@ -77,7 +77,7 @@ TEST_F(AdminForget, AChannelIsGoneEverywhereDownToItsRowsAndOthersAreNot) {
   cluster.pass(2min);
   for (std::size_t node = 0; node < 3; ++node) {
     EXPECT_THAT(all_of(node), Not(HasSubstr("secret")));
-    EXPECT_EQ(status(node)["records"], 3);
+    EXPECT_EQ(status(node)["records"], 4) << "one is the audit entry";
     EXPECT_EQ(status(node)["retention"]["forgotten"], 1);
     EXPECT_EQ(status(node)["counters"]["compared_differed"], 0);
     EXPECT_EQ(status(node)["state_hash"], status(0)["state_hash"]);
@@ -149,7 +149,7 @@ TEST_F(AdminForget, APeerThatDoesNotKnowWhatTimeItIsForgetsNoChannel) {
   cluster.set_ahead(0, -1h);
   const auto reply = forget({{"channel", "T1/C1"}});
   EXPECT_EQ(reply.status, 503);
-  EXPECT_THAT(reply.body, HasSubstr("ask another peer, or set the clock right"));
+  EXPECT_THAT(reply.body, HasSubstr("correct the clock or try another peer"));
   EXPECT_THAT(cluster.type(1, "list all", "U1", "C1"), HasSubstr("one"));
 }
 
@@ -177,7 +177,7 @@ TEST_F(AdminForget, TheChannelIsUsedOnAsIfItWereNewButForItsNumbers) {
   ASSERT_TRUE(cluster.settle());
   cluster.pass(1min);
   EXPECT_THAT(cluster.type(2, "list"), HasSubstr("#2"));
-  EXPECT_EQ(status(2)["records"], 3);
+  EXPECT_EQ(status(2)["records"], 4) << "one is the audit entry";
 }
 
 TEST_F(AdminForget, AnImportOfWhatWasHeldBeforeBringsNothingBack) {
@@ -222,7 +222,7 @@ TEST_F(AdminForget, WhatIsOlderThanADayGoesFromAllChannelsAndTasksStay) {
     EXPECT_THAT(cluster.type(node, "list", "U1", "C1"), HasSubstr("one"));
   }
   cluster.pass(1min);
-  EXPECT_EQ(status(1)["records"], 0);
+  EXPECT_EQ(status(1)["records"], 1) << "the audit entry";
   EXPECT_EQ(forget({{"before", second}}).status, 409);
 }
 
@@ -238,7 +238,7 @@ TEST_F(AdminForget, WhatCannotBeMeantIsRefusedAndChangesNothing) {
   }
   const auto young =
       std::chrono::floor<std::chrono::seconds>(cluster.now().wall.time_since_epoch()).count();
-  EXPECT_THAT(forget({{"before", young}}).body, HasSubstr("the last 25 hours are kept"));
+  EXPECT_THAT(forget({{"before", young}}).body, HasSubstr("the last 25 hours cannot be purged"));
   EXPECT_EQ(forget({{"channel", "T1/C9"}}).status, 404);
   EXPECT_EQ(forget({{"channel", "T1/C1"}}, "?wait=9").status, 400);
   EXPECT_EQ(post(0, "/forget", {{"channel", "T1/C1"}}, tests::kReader).status, 403);

@@ -139,7 +139,7 @@ TEST_F(AdminGrants, WhatWasRevokedIsNotRevivedByAPeerThatWasAwayAndGrantedItAnew
     EXPECT_EQ(state_of(peer, "alice"), "revoked");
   }
   EXPECT_THAT(post(1, "/admins/grant", granted("alice", "reader", "alice.3")).body,
-              HasSubstr("alice was revoked, for ever"));
+              HasSubstr("alice was revoked permanently"));
 }
 
 TEST_F(AdminGrants, APeerThatMissedTheRevocationRefusesTheTokenOnceItHears) {
@@ -189,15 +189,15 @@ TEST_F(AdminGrants, WhatIsNoGrantIsRefusedWithASentence) {
     EXPECT_EQ(reply.status, status) << body;
     return reply.body;
   };
-  EXPECT_THAT(refusal(granted("", "reader", "x"), 400), HasSubstr("a name has"));
-  EXPECT_THAT(refusal(granted("a b", "reader", "x"), 400), HasSubstr("a name has"));
-  EXPECT_THAT(refusal(granted("operator", "reader", "x"), 400), HasSubstr("and is not"));
+  EXPECT_THAT(refusal(granted("", "reader", "x"), 400), HasSubstr("a name must have"));
+  EXPECT_THAT(refusal(granted("a b", "reader", "x"), 400), HasSubstr("a name must have"));
+  EXPECT_THAT(refusal(granted("operator", "reader", "x"), 400), HasSubstr("and cannot be"));
   EXPECT_THAT(refusal(granted("alice", "root", "x"), 400), HasSubstr("\\\"operator\\\""));
   EXPECT_THAT(refusal({{"name", "alice"}, {"role", "reader"}, {"hash", "12"}}, 400),
               HasSubstr("64 hexadecimal digits"));
-  EXPECT_THAT(refusal(json::object(), 400), HasSubstr("a name has"));
+  EXPECT_THAT(refusal(json::object(), 400), HasSubstr("a name must have"));
   EXPECT_EQ(post(0, "/admins/grant", granted("alice", "reader", "x")).status, 200);
-  EXPECT_THAT(refusal(granted("alice", "reader", "y"), 409), HasSubstr("has a token already"));
+  EXPECT_THAT(refusal(granted("alice", "reader", "y"), 409), HasSubstr("already has a token"));
   const auto unknown = post(0, "/admins/revoke", {{"name", "bob"}});
   EXPECT_EQ(unknown.status, 404);
   EXPECT_THAT(unknown.body, HasSubstr("muster admins list"));
@@ -303,7 +303,7 @@ TEST_F(AdminGrants, ADocumentThatAMemberFilledKeepsNobodyFromBeingRevoked) {
     }
   });
   EXPECT_THAT(post(1, "/admins/grant", granted("bob", "reader", "bob.1")).body,
-              HasSubstr("as large as it may be"));
+              HasSubstr("exceed the size limit"));
   for (const char* was : {"granted", "revoked"}) {
     const auto revoked = post(1, "/admins/revoke?wait=all", {{"name", "alice"}});
     ASSERT_EQ(revoked.status, 200) << revoked.body;
@@ -315,7 +315,7 @@ TEST_F(AdminGrants, ADocumentThatAMemberFilledKeepsNobodyFromBeingRevoked) {
     EXPECT_EQ(state_of(peer, "alice"), "revoked");
   }
   EXPECT_THAT(post(0, "/admins/grant", granted("alice", "reader", "alice.3")).body,
-              HasSubstr("alice was revoked, for ever"));
+              HasSubstr("alice was revoked permanently"));
 }
 
 }  // namespace

@@ -136,7 +136,7 @@ TEST(HttpClient, HeadersWithoutEndAreGivenUpOn) {
   HttpClient client("127.0.0.1", server.port(), kLong);
   const auto answer = client.call({});
   ASSERT_FALSE(answer);
-  EXPECT_NE(answer.error().message.find("headers without an end"), std::string::npos);
+  EXPECT_NE(answer.error().message.find("headers are too long"), std::string::npos);
 }
 
 TEST(HttpClient, ABodyWithoutEndIsGivenUpOn) {

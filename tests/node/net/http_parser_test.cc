@@ -81,18 +81,22 @@ TEST(HttpParser, ReadsCookiesAndTheRetryNumber) {
   EXPECT_FALSE(parse("X-Slack-Retry-Num: soon").retry);
 }
 
-TEST(HttpParser, AcceptsALongerBodyOnUploadPathsWithAnyToken) {
-  const auto accepts = [](const std::string& target, const std::string& header, int length) {
-    HttpParser parser(10, {.upload_paths = {"/onboard"}, .upload_bytes_max = 100});
-    const std::string head = "POST " + target +
-                             " HTTP/1.1\r\nContent-Length: " + std::to_string(length) + "\r\n" +
-                             header + ": Bearer x\r\n\r\n";
-    return feed(parser, head, {head.size()}) == State::kMore;
+TEST(HttpParser, AppliesTheLowerOfTheRequestsAndTheListenersBodyLimit) {
+  const auto refusal = [](const std::string& rest) {
+    HttpParser parser(100, [](const node::HttpRequest& head) {
+      return node::BodyLimit{head.target == "/small" ? 10U : 1000U};
+    });
+    const std::string request = "POST " + rest;
+    feed(parser, request, {request.size()});
+    return parser.refusal().text;
   };
-  EXPECT_TRUE(accepts("/onboard?team=T1", "Authorization", 100));
-  EXPECT_FALSE(accepts("/onboard", "Authorization", 101));
-  EXPECT_FALSE(accepts("/onboard", "Other", 100));
-  EXPECT_FALSE(accepts("/onboarding", "Authorization", 100));
+  const std::string small = "the request body exceeds the limit of 10 bytes (10 B) for this route";
+  EXPECT_EQ(refusal("/small HTTP/1.1\r\nContent-Length: 10\r\n\r\n"), "");
+  EXPECT_EQ(refusal("/small HTTP/1.1\r\nContent-Length: 11\r\n\r\n"), small);
+  EXPECT_EQ(refusal("/small HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n6\r\n123456\r\n5\r\n"),
+            small);
+  EXPECT_EQ(refusal("/large HTTP/1.1\r\nContent-Length: 101\r\n\r\n"),
+            "the request body exceeds the limit of 100 bytes (100 B) for this listener");
 }
 
 RC_GTEST_PROP(HttpParser, AnyBytesEndInAState, (std::string bytes)) {

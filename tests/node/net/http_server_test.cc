@@ -132,15 +132,16 @@ TEST_F(HttpServerTest, TheRefusalArrivesThoughTheClientGoesOnSending) {
   options.body_bytes_max = 1000;
   listen(options);
   RawClient client(address());
-  client.send("POST /a HTTP/1.1\r\nHost: x\r\nContent-Length: 200000\r\n\r\n");
-  client.send(std::string(200'000, 'x'));
+  client.send("POST /a HTTP/1.1\r\nHost: x\r\nContent-Length: 15000000\r\n\r\n");
+  EXPECT_TRUE(client.send_all(std::string(15'000'000, 'x')));
   EXPECT_THAT(client.read_answer(), StartsWith("HTTP/1.1 413 "));
 }
 
 TEST_F(HttpServerTest, TakesALongerBodyOnlyFromWhomItKnowsAndJudgesThatByTheHeadAlone) {
   HttpServer::Options options;
-  options.body_bytes_max = 10;
-  options.trust = {[](std::string_view shown) { return shown == "Bearer x"; }, 1000};
+  options.body_limit = [](const node::HttpRequest& head) {
+    return node::BodyLimit{head.authorization == "Bearer x" ? 1000U : 10U};
+  };
   listen(options);
   const auto head = [](const char* shown, int length) {
     return "POST /a HTTP/1.1\r\nHost: x\r\nContent-Length: " + std::to_string(length) +

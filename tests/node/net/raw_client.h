@@ -32,12 +32,17 @@ class RawClient {
   RawClient(const RawClient&) = delete;
   RawClient& operator=(const RawClient&) = delete;
 
-  void send(std::string_view bytes) const {
+  // The test decides from the server's response whether a failure matters.
+  void send(std::string_view bytes) const { static_cast<void>(send_all(bytes)); }
+
+  // Returns false if the server closed the connection first.
+  [[nodiscard]] bool send_all(std::string_view bytes) const {
     while (!bytes.empty()) {
       const ssize_t count = ::send(socket_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
-      if (count <= 0) return;  // What the server then says, or does not, is the test's matter.
+      if (count <= 0) return false;
       bytes.remove_prefix(static_cast<std::size_t>(count));
     }
+    return true;
   }
 
   // Everything up to and including `text`; what follows stays for the next call.

@@ -213,7 +213,7 @@ TEST_F(ReplicaRetention, AHorizonYoungerThanAnybodyMayAskForIsRefusedFromPushesA
     EXPECT_FALSE(status(node)["retention"].contains("since"));
     EXPECT_GT(status(node)["peers"][1]["lies"], 0);
     EXPECT_THAT(status(node)["roster_refused"].dump(),
-                HasSubstr("c broke a rule: it wants records to be forgot"));
+                HasSubstr("c violated the protocol: its retention cutoff would purge"));
   }
   const auto before = status(0)["peers"][1]["lies"].get<int>();
   cluster.pass(1min);

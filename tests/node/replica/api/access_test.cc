@@ -21,6 +21,7 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /admins/grant", "o"},
     {"POST /admins/revoke", "o"},
     {"POST /apply", "o"},
+    {"GET /audit", "o"},
     {"GET /config", "ro"},
     {"GET /config/", "ro"},
     {"PUT /config/", "o"},

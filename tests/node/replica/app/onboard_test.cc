@@ -73,6 +73,10 @@ TEST_F(PersonaOnboard, AdmitsOnlyAdminsOfTheSameWorkspace) {
   EXPECT_EQ(post_as(ticket), 200);
   cluster.pass(16min);
   EXPECT_EQ(post_as(ticket), 401);
+  const json audited = get("/audit?action=persona.onboard").at("entries");
+  ASSERT_EQ(audited.size(), 2U);
+  EXPECT_EQ(audited[0].at("actor"), "U9");
+  EXPECT_EQ(audited[0].at("actor_type"), "slack");
 }
 
 TEST_F(PersonaOnboard, StoresNothingOfAWrongFileOrADryRun) {
@@ -110,6 +114,7 @@ TEST_F(PersonaOnboard, ReplicatesTheLargestPicture) {
       json::parse(post("/personas/picture?user=U1&emoji=fire", picture).body).at("picture");
   EXPECT_EQ(cluster.ask(2, ReplicaCluster::get("/personas/picture?hash=" + source.substr(7))).body,
             picture);
+  EXPECT_EQ(get("/audit?action=persona.picture").at("entries").at(0).at("target"), "T1/U1");
 }
 
 TEST_F(PersonaOnboard, ListsAndRemovesAUserWhoHasOnlyConnected) {

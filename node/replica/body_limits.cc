@@ -1,0 +1,57 @@
+#include "node/replica/body_limits.h"
+
+#include <cstdint>
+#include <string_view>
+
+#include "node/admin/api.h"
+#include "node/web/routes.h"
+#include "slack/features.h"
+#include "slack/inbound/http.h"
+
+namespace node {
+namespace {
+
+BodyLimit route_body_limit(const std::vector<slack::Route>& routes, const HttpRequest& head) {
+  const std::string_view path = std::string_view(head.target).substr(0, head.target.find('?'));
+  for (const slack::Route& route : routes) {
+    if (route.method == head.method && slack::match_path(route.path, path)) {
+      return {route.body_bytes_max};
+    }
+  }
+  return {BodyLimits::kAnonymousBytesMax, "for an unknown method or path"};
+}
+
+}  // namespace
+
+BodyLimits::BodyLimits() : public_routes_{{"GET", "/healthz"}, {"GET", "/readyz"}} {
+  admin_routes_ = public_routes_;
+  for (const auto table : {admin_routes(), web_routes()}) {
+    for (const AdminRoute& route : table) {
+      admin_routes_.push_back({route.method, route.path, route.access, {}, route.body_bytes_max});
+    }
+  }
+  for (const auto& feature : slack::make_features()) {
+    for (const slack::Route& route : feature->manifest().routes) {
+      (route.access == slack::Access::kPublic ? public_routes_ : admin_routes_).push_back(route);
+    }
+  }
+}
+
+BodyLimit BodyLimits::on_public(const HttpRequest& head) const {
+  if (slack::is_slack_path(head.target)) return {SIZE_MAX};
+  return route_body_limit(public_routes_, head);
+}
+
+BodyLimit BodyLimits::on_admin(const HttpRequest& head,
+                               const std::vector<AdminToken>& local_tokens) const {
+  const BodyLimit limit = route_body_limit(admin_routes_, head);
+  if (limit.bytes_max > kAnonymousBytesMax && head.authorization.empty()) {
+    return {kAnonymousBytesMax, "for a request without a token"};
+  }
+  if (limit.bytes_max <= kUnverifiedBytesMax) return limit;
+  const AdminToken* token = find_token(head.authorization, local_tokens);
+  if (token != nullptr && token->role == AdminRole::kOperator) return limit;
+  return {kUnverifiedBytesMax, "for any token but this peer's operator.token"};
+}
+
+}  // namespace node
