@@ -413,7 +413,7 @@ TEST_F(Doctor, NamesTheChangedKeysThatNeedARestart) {
   const Diagnosis found = examine(a);
   EXPECT_EQ(found.code, 0) << "it may be meant so";
   EXPECT_THAT(found.words("changed-since-start"),
-              AllOf(HasSubstr("retention_days"), HasSubstr("restart")));
+              AllOf(HasSubstr("retention_days"), HasSubstr("Restart")));
 }
 
 TEST_F(Doctor, ForgetsAWrongSecretOnceItIsReplaced) {
