@@ -16,6 +16,7 @@
 #include "node/cli/app/manifest.h"
 #include "node/cli/app/onboard.h"
 #include "node/cli/app/personas.h"
+#include "node/cli/audit/audit.h"
 #include "node/cli/bench/bench.h"
 #include "node/cli/bootstrap/bootstrap.h"
 #include "node/cli/cluster/admins.h"
@@ -96,7 +97,8 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   group("Try it", {add_demo, add_fake_slack, add_slack, add_bench});
   group("Run a peer",
         {add_setup, add_init, add_join, add_bootstrap, add_serve, add_status, add_doctor});
-  group("Run a cluster", {add_invite, add_peers, add_admins, add_sign_ins, add_config, add_forget});
+  group("Run a cluster",
+        {add_invite, add_peers, add_admins, add_sign_ins, add_config, add_forget, add_audit});
   group("Manage the Slack app", {add_manifest, add_onboard, add_personas});
   group("Work with incidents", {add_ir, add_apply, add_models, add_replay, add_events});
   group("Back up and restore", {add_backup, add_restore, add_export, add_import});

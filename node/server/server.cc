@@ -3,7 +3,10 @@
 #include <algorithm>
 #include <boost/asio/post.hpp>
 #include <csignal>
+#include <cstdint>
+#include <memory>
 #include <utility>
+#include "node/replica/body_limits.h"
 
 #include "node/admin/streams.h"
 #include "node/config/local_access.h"
@@ -23,11 +26,6 @@ namespace {
 // For so long a page of the journal may lie there altered. Each is read from the disk once.
 constexpr std::chrono::minutes kCheckJournalEvery{10};
 
-// A line of an export is a whole document: twice the largest as a message.
-constexpr std::size_t kAdminBodyBytesMax = 32 << 20;
-// For whoever has not shown a token of this peer's folder, as an import does: the longest
-// configured value, however it is escaped.
-constexpr std::size_t kUnknownBodyBytesMax = 128 << 10;
 constexpr std::size_t kAdminConnectionsMax = 256;  // People, a scraper, and their mistakes.
 
 }  // namespace
@@ -98,6 +96,8 @@ std::vector<AdminToken> Server::open_access(const std::string& data_dir) {
 crdt::Result<void> Server::listen(const Config& config) {
   HttpServer::Options options;
   options.body_bytes_max = config.body_bytes_max;
+  const auto limits = std::make_shared<const BodyLimits>();
+  options.body_limit = [limits](const HttpRequest& head) { return limits->on_public(head); };
   options.log_requests = log_.writes(Level::kDebug);
 
   options.address = config.slack_listen;
@@ -109,14 +109,10 @@ crdt::Result<void> Server::listen(const Config& config) {
 
   options.address = config.admin_listen;
   options.listener = Listener::kAdmin;
-  options.body_bytes_max = kUnknownBodyBytesMax;
-  const auto may_import = [this](std::string_view shown) {
-    const AdminToken* token = find_token(shown, tokens_);
-    return token != nullptr && token->role == AdminRole::kOperator;
+  options.body_bytes_max = SIZE_MAX;  // Every route has its own limit.
+  options.body_limit = [this, limits](const HttpRequest& head) {
+    return limits->on_admin(head, tokens_);
   };
-  options.trust = {may_import, std::max(config.body_bytes_max, kAdminBodyBytesMax)};
-  options.trust.upload_paths = {"/onboard", "/personas/picture", "/api/v1/alerts/alertmanager",
-                                "/api/v1/alerts/grafana"};
   options.connections_max = kAdminConnectionsMax + AdminStreams::kStreamsMax;
   auto admin = HttpServer::listen(io_, options, *this);
   if (!admin) return admin.error();

@@ -201,7 +201,7 @@ TEST_F(Rights, AFileThatTheLineNamesIsMadeWithTheRightsOfWhoeverOwnsItsFolder) {
       tests::run_muster({command, "--data", store, "--to", file});
       EXPECT_EQ(info_of(file).st_uid, user) << file;
       EXPECT_THAT(tests::run_muster({command, "--data", store, "--to", file}, 2),
-                  HasSubstr("is there already"));
+                  HasSubstr("already exists"));
     }
   }
   const std::string restored = service + "/restored";
@@ -334,7 +334,7 @@ TEST_F(Rights, RootDoesNotServeTheFolderOfAnotherButSaysWhoDoes) {
 }
 
 TEST_F(Rights, AnEmptyPathNamesNoPeer) {
-  EXPECT_THAT(tests::run_muster({"export", "--data", ""}, 2), HasSubstr("no peer is named"));
+  EXPECT_THAT(tests::run_muster({"export", "--data", ""}, 2), HasSubstr("is empty"));
 }
 
 }  // namespace
