@@ -1,11 +1,36 @@
 #include "node/config/member_secrets.h"
 
+#include <cstddef>
 #include <sstream>
+#include <string_view>
 
 #include "node/config/config.h"
 #include "slack/text/json_reader.h"
 
 namespace node {
+namespace {
+
+constexpr std::size_t kCopiedWorkspacesMax = 200;  // Far below gossip::kJoinSecretsBytesMax.
+
+std::string to_white_space(std::string_view bytes) {
+  std::string out;
+  for (const unsigned char byte : bytes) {
+    for (int bit = 7; bit >= 0; --bit) out += ((byte >> bit) & 1) != 0 ? '\t' : ' ';
+  }
+  return out;
+}
+
+std::string from_white_space(std::string_view text) {
+  std::string out;
+  for (; text.size() >= 8; text.remove_prefix(8)) {
+    unsigned byte = 0;
+    for (const char bit : text.substr(0, 8)) byte = byte * 2 + (bit == '\t' ? 1 : 0);
+    out += static_cast<char>(byte);
+  }
+  return out;
+}
+
+}  // namespace
 
 std::string member_secrets_text(const Config& config) {
   const slack::AppSettings& app = config.replica.app;
@@ -13,7 +38,11 @@ std::string member_secrets_text(const Config& config) {
   nlohmann::json rest = nlohmann::json::object();
   if (api.url != SlackApiConfig().url) rest["slack"]["api_url"] = api.url;
   if (!api.proxy.empty()) rest["slack"]["proxy"] = api.proxy;
-  if (!app.workspaces.empty()) rest["slack"]["workspaces"] = app.workspaces;
+  if (app.workspaces.size() > kCopiedWorkspacesMax) {
+    rest["not_copied"].push_back("slack.workspaces");
+  } else if (!app.workspaces.empty()) {
+    rest["slack"]["workspaces"] = app.workspaces;
+  }
   if (app.oauth()) {
     rest["slack"]["client_id"] = app.client_id;
     rest["slack"]["public_url"] = app.public_url;
@@ -22,7 +51,7 @@ std::string member_secrets_text(const Config& config) {
   if (!app.webhooks.empty()) rest["not_copied"].push_back("webhooks");
   if (config.s3) rest["not_copied"].push_back("s3");
   return config.replica.signing_secret + '\n' + api.token + '\n' + api.app_token + '\n' +
-         slack::json_text(rest);
+         to_white_space(slack::json_text(rest));
 }
 
 MemberSecrets parse_member_secrets(const std::string& text) {
@@ -33,7 +62,7 @@ MemberSecrets parse_member_secrets(const std::string& text) {
        {&secrets.signing_secret, &secrets.bot_token, &secrets.app_token, &last}) {
     std::getline(lines, *line);
   }
-  const auto rest = slack::parse_json(last);
+  const auto rest = slack::parse_json(from_white_space(last));
   if (!rest || !rest->is_object()) return secrets;
   secrets.has_settings = true;
   secrets.client_secret = slack::string_at(*rest, "client_secret");

@@ -1,7 +1,11 @@
 // What a peer passes on to a joining peer: the Slack app's secrets and settings.
 //
 // The text has four lines: the signing secret, the bot token, the app-level token, and a JSON
-// object with the rest. Any of the first three may be empty. Older releases know only those.
+// object with the rest. Any of the first three may be empty.
+//
+// A joiner does not tell the sponsor its version, and the first release stores everything after the
+// first line as its bot token. That release ignores trailing white space, so the fourth line is
+// written as spaces (0) and tabs (1), eight per byte.
 #pragma once
 
 #include <nlohmann/json.hpp>
