@@ -64,7 +64,7 @@ TEST_F(Admins, ATokenOpensEveryPeerUntilItIsRevokedEverywhere) {
   for (int peer = 1; peer <= 3; ++peer) {
     EXPECT_THAT(look(peer, file, 1), HasSubstr("does not know this token"));
   }
-  EXPECT_THAT(admins(1, {"grant", "alice"}, 1), HasSubstr("was revoked, for ever"));
+  EXPECT_THAT(admins(1, {"grant", "alice"}, 1), HasSubstr("was revoked permanently"));
   EXPECT_THAT(admins(2, {"list", "--json"}), HasSubstr("\"state\":\"revoked\""));
 }
 
@@ -93,7 +93,7 @@ TEST_F(Admins, WhatCannotBeTriedIsExitCode2AndWaitingForNobodyNamesNobody) {
   cluster.send(1, tests::Said{.text = "add x", .channel = "room"});
   const std::string room = "T0MUSTER/" + node::cli::channel_id_of("room");
   EXPECT_THAT(run_muster({"forget", "--channel", room, "--yes", "--config", config_of(1)}),
-              AllOf(HasSubstr("forgotten: 1 task"), Not(HasSubstr("not known to be durable"))));
+              AllOf(HasSubstr("Purged 1 task"), Not(HasSubstr("not known to be durable"))));
 }
 
 TEST(Init, KeepsTheOperatorsKeysOutOfThePeersFolder) {

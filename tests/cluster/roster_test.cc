@@ -201,7 +201,7 @@ TEST(RosterCluster, EveryBadTokenIsRefusedWithASentenceAndLeavesNothingBehind) {
       {token, kRefused, "used already, by b"},
       {text(expired), kRefused, "expired 2 hours ago"},
       {text(forged), kRefused, "not signed by an operator of this cluster"},
-      {text(foreign), kRefused, "may be of another cluster"},
+      {text(foreign), kRefused, "may be for another cluster"},
       {token.substr(0, token.size() - 9), kUnusable, "not whole"},
       {"hello", kUnusable, "begins with muster-join-1."},
   };

@@ -84,7 +84,7 @@ crdt::Result<gossip::JoinAnswer> ask_all(const gossip::Token& token,
     failures += answer ? sponsor.address + ": " + answer->refusal : answer.error().message;
   }
   return crdt::Error(failures +
-                     ". The token is still valid: try again when one of these peers is reachable, "
+                     ". Try again with the same token when one of these peers is reachable, "
                      "or create a new one");
 }
 

@@ -99,7 +99,9 @@ crdt::Result<NodeFiles> create_peer(NewPeer& peer) {
   {
     const RightsAt rights(peer.dir);
     if (const auto good = complete_new_peer(peer); !good) return good.error();
-    if (const auto made = make_dir(peer.dir); !made) return made.error();
+    if (const auto made = make_dir(peer.dir); !made) {
+      return crdt::Error(made.error().message + "; use sudo, or choose another --dir");
+    }
     if (const auto writable = require_writable(peer.dir); !writable) return writable.error();
   }
   std::optional<OperatorKey> key;

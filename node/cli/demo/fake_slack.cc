@@ -54,7 +54,7 @@ int run_fake_slack(const FakeSlackOptions& options) {
   LineInput input;  // It must exist before any thread.
   const auto slack = DemoSlack::open({kDemoTeam}, options.port);
   if (!slack) {
-    return failed(crdt::Error(slack.error().message + "; choose another --port"), kUnusable);
+    return failed(crdt::Error(slack.error().message + " (--port)"), kUnusable);
   }
   // The peers may still know the channels of an earlier run.
   (*slack)->with([](DemoSlack::Workspace& workspace) {
