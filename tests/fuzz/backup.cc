@@ -3,6 +3,9 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include <sstream>
+
+#include "node/backup/export_lines.h"
 #include "node/backup/file.h"
 #include "tests/fuzz/target.h"
 
@@ -31,6 +34,11 @@ Bytes file_of(BytesView plan) {
 }  // namespace
 
 FUZZ_TARGET(backup) {
+  std::istringstream text{Bytes(bytes)};  // The same input as an export.
+  node::ExportLines lines(text);
+  for (std::string line; lines.next(line);) {
+    CHECK(!line.empty() && line.find_first_of("\r\n") == std::string::npos);
+  }
   const bool raw = fuzz::take_octet(bytes) % 4 == 0;
   const Bytes content = raw ? Bytes(bytes) : file_of(bytes);
   const int file = ::memfd_create("backup", MFD_CLOEXEC);

@@ -1,4 +1,5 @@
 // S3 URLs and the responses of S3 and STS: no input may alter a request's host or headers.
+#include "node/backup/s3/catalog.h"
 #include "node/os/log.h"
 #include "node/s3/protocol.h"
 #include "tests/fuzz/target.h"
@@ -13,6 +14,14 @@ FUZZ_TARGET(s3) {
   }
   if (const auto keys = node::parse_assumed_keys(bytes)) {
     node::add_aws_signing(request, "s3", "us-east-1", *keys);
+  }
+  if (const auto page = node::parse_listing(bytes)) {
+    request.url = node::object_url({.endpoint = "https://s3.example.com"}, {"bucket", ""},
+                                   {{"continuation-token", page->next}});
+    CHECK(request.url.find_first_of("&# ") == std::string::npos);
+  }
+  if (const auto backup = node::parse_stored_backup({std::string(bytes), 1})) {
+    CHECK(bytes.ends_with(node::backup_name(backup->time, backup->maker)));
   }
   CHECK(node::validate(request).has_value());
 

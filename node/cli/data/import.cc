@@ -32,7 +32,7 @@ struct ImportOptions {
 };
 
 constexpr const char* kImportHelp =
-    R"(The whole file is verified first. If a line is invalid, it is reported and nothing is imported.
+    R"(The whole file is verified first. If a line is invalid, nothing is imported.
 A byte order mark, Windows line endings and blank lines are ignored. An import is a merge: it
 never undoes newer changes, and repeating it has no effect. It creates a store for a peer that
 has never run. --wait needs a running peer.

@@ -306,7 +306,7 @@ TEST_F(BackupTest, ADiskThatFillsUpLeavesNothingBehindAndSaysSo) {
     const rlimit small{64 << 10, 64 << 10};
     ::setrlimit(RLIMIT_FSIZE, &small);
     const auto made = backup("a", "b");
-    return !made && made.error().message.find("free some space") != std::string::npos ? 0 : 1;
+    return !made && made.error().message.find("Free some space") != std::string::npos ? 0 : 1;
   });
   EXPECT_EQ(status, 0);
   EXPECT_FALSE(fs::exists(path("b")));

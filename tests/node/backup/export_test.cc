@@ -312,7 +312,7 @@ TEST_F(ExportTest, TheMembersOfAnotherClusterOfTheSameNameAreNotTaken) {
     return done ? "" : done.error().message;
   };
   EXPECT_THAT(refused({path("b"), "a", "test"}),
-              AllOf(HasSubstr("no operator here"), HasSubstr("--channels-only")));
+              AllOf(HasSubstr("not an operator of this cluster"), HasSubstr("--channels-only")));
   EXPECT_THAT(refused({path("b"), "", ""}), HasSubstr("use --config"));
   EXPECT_FALSE(fs::exists(path("b")));
 }

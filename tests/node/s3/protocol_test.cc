@@ -51,6 +51,33 @@ TEST(S3Protocol, ReadsOnlyCompleteCredentials) {
   }
 }
 
+TEST(S3Protocol, SortsAndEncodesAQuery) {
+  EXPECT_EQ(object_url(node::S3Config{}, {"pics", ""}, {{"uploads", ""}, {"prefix", "a/b c+"}}),
+            "/pics/?prefix=a%2Fb%20c%2B&uploads=");
+}
+
+TEST(S3Protocol, ReadsOnlyCompleteListings) {
+  const std::string xml =
+      "<ListBucketResult xmlns=\"x\"><IsTruncated>true</IsTruncated><NextContinuationToken>n/1="
+      "</NextContinuationToken><Contents><Key>a &amp;lt; "
+      "&#39;&#x9;&b</Key><Size>7</Size></Contents>"
+      "<Contents><Size>0</Size><Key>c</Key></Contents></ListBucketResult>";
+  const auto page = node::parse_listing(xml);
+  ASSERT_TRUE(page);
+  EXPECT_EQ(page->next, "n/1=");
+  EXPECT_EQ(page->entries, (std::vector<node::S3Entry>{{"a &lt; '\t&b", 7}, {"c", 0}}));
+  for (std::size_t size = 0; size < xml.size(); ++size) {
+    EXPECT_FALSE(node::parse_listing(xml.substr(0, size))) << size;
+  }
+}
+
+TEST(S3Protocol, ACompletionCanFailWithStatus200) {
+  EXPECT_TRUE(
+      node::check_completion("<CompleteMultipartUploadResult></CompleteMultipartUploadResult>"));
+  EXPECT_EQ(node::check_completion("<Error><Code>InternalError</Code></Error>").error().message,
+            "S3 did not complete the upload (InternalError)");
+}
+
 TEST(S3Protocol, ExplainsAndClassifiesErrors) {
   const auto failure = [](const node::HttpAnswer& answer) {
     return node::check_aws_response("S3", answer).error();
