@@ -149,9 +149,9 @@ TEST(Backup, ExportsAndImportsAreReadableAndUndoNothing) {
       run_muster(waiting({"import", file}), 3),
       AllOf(HasSubstr("not known to be durable on"), HasSubstr("the change was made, but")));
   EXPECT_THAT(run_muster({"import", file, "--config", other, "--wait", "4"}, 2),
-              HasSubstr("1 to 3 here"));
+              HasSubstr("from 1 to 3"));
   EXPECT_THAT(run_muster({"import", file, "--config", other, "--timeout", "soon"}, 2),
-              HasSubstr("--timeout takes a time"));
+              HasSubstr("--timeout must be a duration such as"));
   ASSERT_TRUE(cluster.peers().start(1));
   ASSERT_EQ(cluster.settle(), "");
   EXPECT_EQ(cluster.hash_of(1), hash);
