@@ -28,13 +28,6 @@ class HttpServer::Impl final : public HttpHost {
         sweep_timer_(io.get_executor()),
         address_(to_string(acceptor_.local_endpoint())),
         date_(http_date(read_clock().wall)) {
-    if (options.trust.knows) {
-      options_.body_bytes_max = options.trust.bytes_max;
-      options_.body_limit = [options](const HttpRequest& head) -> BodyLimit {
-        if (options.trust.knows(head.authorization)) return {options.trust.bytes_max};
-        return {head.authorization.empty() ? options.body_bytes_max : std::size_t{1} << 20};
-      };
-    }
     accept();
     wait_for_sweep();
   }

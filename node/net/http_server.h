@@ -15,7 +15,6 @@
 #include <functional>
 #include <memory>
 #include <string>
-#include <vector>
 
 #include "crdt/base/result.h"
 #include "node/core/effects.h"
@@ -33,12 +32,6 @@ class HttpServer {
     std::size_t body_bytes_max = 1 << 20;
     FindBodyLimit body_limit{};  // Lowers body_bytes_max for each request, if it is set.
     std::size_t connections_max = 4096;
-    // Superseded by body_limit. Remove it when Server no longer sets it.
-    struct {
-      std::function<bool(std::string_view authorization)> knows;
-      std::size_t bytes_max = 0;
-      std::vector<std::string> upload_paths{};
-    } trust{};
 
     // A client that is honest sends a head at once; a minute is what load balancers keep idle
     // connections for, so they close first.
