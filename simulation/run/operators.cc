@@ -127,9 +127,12 @@ void Operators::ask(NodeIndex peer, const Question& question, Then then) {
     if (!std::exchange(*over, true)) then(answer);
   };
   scheduler_.after(kAnswerWithin, [once] { once({}); });
-  cluster_.request(peer, std::move(request), [once](const auto& reply) {
+  audit_ledger_.sent(request, peer, cluster_.incarnation(peer));
+  const node::Uuid uuid = request.uuid;
+  cluster_.request(peer, std::move(request), [this, uuid, once](const auto& reply) {
     if (!reply) return once({});
     Answer answer{reply->status, json::parse(reply->body, nullptr, false)};
+    audit_ledger_.answered(uuid, answer.status, answer.body);
     for (const auto& [name, value] : reply->headers) {
       if (name == "Set-Cookie") answer.cookie = value.substr(0, value.find(';'));
     }

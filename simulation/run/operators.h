@@ -16,6 +16,7 @@
 #include <string>
 #include <vector>
 
+#include "simulation/audit/ledger.h"
 #include "simulation/check/gatekeeper.h"
 #include "simulation/cluster/joining.h"
 #include "simulation/cluster/nemesis.h"
@@ -71,6 +72,8 @@ class Operators {
     std::string cookie{};  // Sent instead of the token.
   };
   void ask(NodeIndex peer, const Question& question, Then then);
+  // Knows every request that ask() has sent, and its answer.
+  [[nodiscard]] const AuditLedger& audit_ledger() const { return audit_ledger_; }
 
   // What is in files that somebody will import yet: a lost disk does not take it away.
   [[nodiscard]] std::vector<Outline> files_to_import() const;
@@ -151,6 +154,7 @@ class Operators {
   Dice dice_;
   gossip::SigningSeed seed_;
   std::vector<State> states_;
+  AuditLedger audit_ledger_;
   std::map<std::string, gossip::Token> tokens_;
   std::map<std::string, File> files_;
   // The entry that lets each machine's node in, or removed it, and the order that did it.

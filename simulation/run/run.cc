@@ -110,6 +110,7 @@ class Runner {
     if (good()) check_cursors();
     if (good()) converge();  // Slack may have answered a node just now, which is then on its way.
     if (good()) check_all();
+    if (good()) check_audit_log();
     if (good()) check_calls();
   }
 
@@ -204,6 +205,11 @@ class Runner {
     const auto wait = [this](Duration time) { pass(time); };
     const auto failure = audit_incidents(incidents_, core(), wait, coverage_);
     if (failure) fail(failure->kind, failure->property, failure->detail);
+  }
+
+  void check_audit_log() {
+    const auto wrong = operators_.audit_ledger().check(cluster_, core(), nemesis_.put_back() == 0);
+    if (wrong) fail("safety", "every audited change has one entry on every peer", *wrong);
   }
 
   void check_models() {

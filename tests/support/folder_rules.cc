@@ -36,8 +36,8 @@ const std::vector<std::string_view> kFolderOrder = {
     "node/cli/demo", "node/cli/demo/browser", "node/cli/bench/load", "node/cli/bench", "node",
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
-    "simulation/check", "simulation/incident", "simulation/run", "simulation/report",
-    "simulation/cli", "simulation/maelstrom",
+    "simulation/check", "simulation/audit", "simulation/incident", "simulation/run",
+    "simulation/report", "simulation/cli", "simulation/maelstrom",
 };
 // clang-format on
 

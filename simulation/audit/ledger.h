@@ -1,0 +1,57 @@
+// Checks the audit log against what the admin API answered to the simulated operators.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/audit/entry.h"
+#include "simulation/cluster/cluster.h"
+
+namespace simulation {
+
+// Returns all entries in a store. REQUIRES no open transaction.
+[[nodiscard]] std::vector<node::AuditEntry> audit_entries_of(node::Store& store);
+
+class AuditLedger {
+ public:
+  // `incarnation` is that of the peer that gets the request.
+  void sent(const node::HttpRequest& request, NodeIndex peer, std::uint64_t incarnation);
+  void answered(const node::Uuid& request, int status, const nlohmann::json& body);
+
+  // Describes the first violation in one peer's log:
+  //   1. No request has two entries.
+  //   2. A request that was refused, changed nothing or is not audited has none.
+  //   3. An acknowledged change has one, if `survivors` lists its peer with the same incarnation.
+  //   4. An entry names the peer and the action of its request.
+  [[nodiscard]] std::optional<std::string> violation(
+      const std::vector<node::AuditEntry>& log,
+      const std::map<NodeIndex, std::uint64_t>& survivors) const;
+
+  // Checks the logs of the converged `peers`. After a memory rollback, which can lose acknowledged
+  // changes on any peer, pass false for `durable`.
+  [[nodiscard]] std::optional<std::string> check(Cluster& cluster,
+                                                 const std::vector<NodeIndex>& peers,
+                                                 bool durable) const;
+
+ private:
+  enum class Expected { kNone, kOptional, kOne };
+
+  struct Request {
+    std::string line;    // "POST /apply".
+    std::string action;  // The start of the action. Empty if the route is not audited.
+    NodeIndex peer = 0;
+    std::uint64_t incarnation = 0;
+    Expected expected = Expected::kOptional;
+  };
+
+  [[nodiscard]] static Expected expected_of(const std::string& action, int status,
+                                            const nlohmann::json& body);
+
+  std::map<std::string, Request> requests_;  // By UUID.
+};
+
+}  // namespace simulation
