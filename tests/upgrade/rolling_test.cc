@@ -131,6 +131,24 @@ TEST_F(Upgrade, ReadModelsCountTheEventsOfTheRelease) {
   }
 }
 
+// Peer 1 can get the entries only from the released peer.
+TEST_F(Upgrade, AReleasedPeerStoresAndForwardsAuditEntries) {
+  await_convergence(cluster);
+  ASSERT_TRUE(cluster.stop(0) && cluster.stop(1));
+  start_upgraded(0);
+  await_convergence(cluster, {0, 2});
+  ASSERT_TRUE(cluster.admin_client(0).ask("PUT", "/config/k", {{"value", 1}}));
+  ASSERT_TRUE(cluster.admin_client(0).ask("DELETE", "/config/k"));
+  const nlohmann::json log = cluster.admin_client(0).ask("GET", "/audit").value();
+  ASSERT_EQ(log["entries"].size(), 2);
+  await_convergence(cluster, {0, 2});
+  ASSERT_TRUE(cluster.stop(0) && cluster.stop(2));
+  cluster.start(2);
+  start_upgraded(1);
+  await_convergence(cluster, {1, 2});
+  EXPECT_EQ(cluster.admin_client(1).ask("GET", "/audit").value(), log);
+}
+
 // Peers 0 and 1 never run together after the write, so the data can only travel through peer 2.
 TEST_F(Upgrade, AReleasedPeerStoresAndForwardsTokensPairsAndPictures) {
   await_convergence(cluster);
