@@ -75,7 +75,7 @@ TEST_F(Admins, ARefusedGrantLeavesNoTokenAndAPrintedOneIsJsonForPrograms) {
   const std::string file = (cluster.peers().folder_of(1) / "bob.token").string();
   EXPECT_THAT(admins(1, {"grant", "bob", "--to", file}, 1), HasSubstr("bob"));
   EXPECT_FALSE(fs::exists(file));
-  EXPECT_THAT(admins(1, {"grant", "carol", "--wait", "bogus"}, 2), HasSubstr("--wait takes"));
+  EXPECT_THAT(admins(1, {"grant", "carol", "--wait", "bogus"}, 2), HasSubstr("wait must be local"));
 }
 
 TEST_F(Admins, WhatCannotBeTriedIsExitCode2AndWaitingForNobodyNamesNobody) {
@@ -85,7 +85,7 @@ TEST_F(Admins, WhatCannotBeTriedIsExitCode2AndWaitingForNobodyNamesNobody) {
   EXPECT_THAT(run_muster({"forget", "--channel", channel, "--yes", "--config", config_of(1),
                           "--wait", "bogus"},
                          2),
-              HasSubstr("--wait takes"));
+              HasSubstr("wait must be local"));
   EXPECT_THAT(run_muster({"forget", "--channel", "C0NONE", "--yes", "--config", config_of(1)}, 2),
               HasSubstr("a workspace id, a slash"));
   EXPECT_THAT(admins(1, {"grant", "no name!"}, 2), HasSubstr("name"));

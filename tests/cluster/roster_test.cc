@@ -198,11 +198,11 @@ TEST(RosterCluster, EveryBadTokenIsRefusedWithASentenceAndLeavesNothingBehind) {
   constexpr int kRefused = 1;
   constexpr int kUnusable = 2;  // Nobody was asked.
   const std::vector<std::tuple<std::string, int, std::string>> cases = {
-      {token, kRefused, "used already, by b"},
+      {token, kRefused, "already used by b"},
       {text(expired), kRefused, "expired 2 hours ago"},
       {text(forged), kRefused, "not signed by an operator of this cluster"},
       {text(foreign), kRefused, "may be for another cluster"},
-      {token.substr(0, token.size() - 9), kUnusable, "not whole"},
+      {token.substr(0, token.size() - 9), kUnusable, "is incomplete"},
       {"hello", kUnusable, "begins with muster-join-1."},
   };
   int number = 0;
