@@ -33,7 +33,7 @@ TEST(ConfigCommands, SetListAndDeleteKeepValuesAsWritten) {
   EXPECT_EQ(config(3, {"list", "b"}), "");
   config(3, {"set", "b", "again", "--if-version", ""});
 
-  EXPECT_THAT(config(1, {"list", "a*"}, 2), HasSubstr("a prefix has up to"));
+  EXPECT_THAT(config(1, {"list", "a*"}, 2), HasSubstr("a prefix can have up to"));
   EXPECT_THAT(config(1, {"set", "k", "\xFF"}, 2), HasSubstr("not valid UTF-8"));
   EXPECT_THAT(config(1, {"set", "k", std::string(128, '[') + std::string(128, ']')}, 2),
               HasSubstr("nested more than 127"));
