@@ -69,7 +69,8 @@ TEST_F(Admins, ATokenOpensEveryPeerUntilItIsRevokedEverywhere) {
 }
 
 TEST_F(Admins, ARefusedGrantLeavesNoTokenAndAPrintedOneIsJsonForPrograms) {
-  const json made = json::parse(admins(1, {"grant", "bob", "--role", "operator", "--json"}));
+  const json made =
+      json::parse(admins(1, {"grant", "bob", "--role", "operator", "--to", "-", "--json"}));
   EXPECT_EQ(made["name"], "bob");
   EXPECT_THAT(made["token"].get<std::string>(), testing::StartsWith("bob."));
   const std::string file = (cluster.peers().folder_of(1) / "bob.token").string();

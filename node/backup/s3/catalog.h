@@ -1,8 +1,9 @@
 // The names of backups in S3, and the choice of which ones to delete.
 //
 // A backup is named TIME-MAKER.backup, as in 20261120T232413Z-5c1e9a07.backup. The maker of a
-// scheduled backup is the start of the peer's public key, so a new peer that reuses a name never
-// deletes the backups of its predecessor. Only a complete backup is ever stored under such a name.
+// scheduled backup is a random id that is lost together with the data directory, so a peer that
+// starts again with an empty store never deletes the backups of its earlier one. Only a complete
+// backup is ever stored under such a name.
 #pragma once
 
 #include <cstdint>

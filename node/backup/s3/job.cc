@@ -7,17 +7,34 @@
 #include <utility>
 #include <vector>
 
+#include "crdt/base/bytes.h"
 #include "crdt/base/check.h"
+#include "gossip/crypto/noise_keys.h"
 #include "node/backup/s3/catalog.h"
 #include "node/backup/s3/transfer.h"
 #include "node/os/clock.h"
+#include "node/os/entropy.h"
 #include "node/os/text_file.h"
 #include "slack/feature/packed.h"
 
 namespace node {
 namespace {
 
-constexpr std::size_t kBackupMakerDigits = 8;
+constexpr std::size_t kBackupMakerBytes = 4;
+
+// If the id cannot be saved, it lasts only for this process, which then deletes no older backup.
+std::string backup_maker_of(const std::string& data_dir) {
+  const std::string path = data_dir + "/" + kBackupMakerFile;
+  if (const auto file = read_text_file(path)) {
+    const std::string_view saved = without_padding(file->text);
+    const bool is_hex = saved.find_first_not_of("0123456789abcdef") == std::string_view::npos;
+    if (is_hex && saved.size() == 2 * kBackupMakerBytes) return std::string(saved);
+  }
+  std::string maker =
+      crdt::to_hex(gossip::view_of(seed_from_system())).substr(0, 2 * kBackupMakerBytes);
+  std::ignore = replace_file(path, maker + "\n");
+  return maker;
+}
 
 // Both processes run the same program, so the encoding needs no version.
 struct PackedBackupJob {
@@ -149,7 +166,7 @@ BackupJob backup_job_of(const Config& config) {
   const gossip::Config& gossip = config.replica.gossip;
   return {config.s3.value_or(S3Config{}),
           {config.data_dir, config.replica.name, gossip.cluster, config.membership_file},
-          gossip::to_hex(gossip::public_key_of(gossip.identity)).substr(0, kBackupMakerDigits)};
+          backup_maker_of(config.data_dir)};
 }
 
 BackupOutcome run_backup_job(const BackupJob& job) {

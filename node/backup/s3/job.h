@@ -17,6 +17,9 @@ namespace node {
 // process is killed.
 inline constexpr const char* kOpenUploadFile = "backup.upload";
 
+// In the data directory. Holds the random id that names this store's scheduled backups.
+inline constexpr const char* kBackupMakerFile = "backup.id";
+
 struct BackupJob {
   S3Config s3;
   StorePlace place;
@@ -32,7 +35,7 @@ struct BackupOutcome {
   std::string error;
 };
 
-// REQUIRES `config.s3`.
+// Creates kBackupMakerFile if it is missing. REQUIRES `config.s3` and the store's lock.
 [[nodiscard]] BackupJob backup_job_of(const Config& config);
 
 // Blocks. Must not run in the process that has the store open, because LMDB forbids that.

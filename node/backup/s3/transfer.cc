@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
@@ -11,6 +12,7 @@
 #include <fstream>
 #include <memory>
 #include <set>
+#include <span>
 #include <utility>
 
 #include "node/backup/s3/catalog.h"
@@ -135,15 +137,27 @@ crdt::Result<NamedFile> download_backup(BlockingS3Client& s3, const S3Object& so
   const S3Object folder{source.bucket, is_s3_folder(source) ? source.key : source.key + "/"};
   auto backups = restorable_backups(s3, folder, cluster);
   if (!backups) return crdt::Error(as_object + backups.error().message);
-  if (backups->size() > kCorruptBackupsMax) backups->resize(kCorruptBackupsMax);
-  for (const StoredBackup& backup : *backups) {
+  const std::span<const StoredBackup> all(*backups);
+  for (const StoredBackup& backup : all.first(std::min(all.size(), kCorruptBackupsMax))) {
     auto file =
         download_to_temporary(s3, {folder.bucket, backup.key}, backup.bytes, dir, on_progress);
     if (!file) return crdt::Error(file.error().message);
     const auto intact =
         read_backup(*file, [](crdt::BytesView, crdt::BytesView) { return crdt::Result<void>(); });
-    if (intact) return std::move(*file);
-    warn(intact.error().message);
+    if (!intact) {
+      warn(intact.error().message + "; trying an older backup");
+      continue;
+    }
+    // Peers that all lost their stores may have backed up their new, nearly empty ones.
+    const auto larger = std::ranges::find_if(all, [&backup](const StoredBackup& other) {
+      return other.time < backup.time && other.bytes > 2 * backup.bytes;
+    });
+    if (larger != all.end()) {
+      warn(
+          "the older backup " + s3_url_of({folder.bucket, larger->key}) +
+          " is more than twice as large; if the cluster restarted empty, restore that one instead");
+    }
+    return std::move(*file);
   }
   return crdt::Error("the newest backups in " + s3_url_of(folder) +
                      " are unusable; look for an older one with --list");

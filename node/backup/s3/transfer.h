@@ -22,7 +22,8 @@ namespace node {
 
 // Downloads a backup to a nameless file in `dir`, which must exist. If `source` is not an object,
 // it is treated as a folder, and the newest intact backup of `cluster` in it is chosen. `cluster`
-// may be empty if the folder holds only one. `warn` is told of each corrupt backup that is skipped.
+// may be empty if the folder holds only one. `warn` is told of each corrupt backup that is skipped,
+// and of an older backup that is much larger.
 [[nodiscard]] crdt::Result<NamedFile> download_backup(
     BlockingS3Client& s3, const S3Object& source, const std::string& cluster,
     const std::string& dir, const OnProgress& on_progress,

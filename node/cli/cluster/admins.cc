@@ -166,8 +166,9 @@ void add_admins(CLI::App& app, Action& action) {
       ->add_option("--role", granting->role,
                    "One of reader (the default), responder, alerts or operator")
       ->check(CLI::IsMember({"reader", "responder", "alerts", "operator"}));
-  command->add_option("--to", granting->file,
-                      "Write the token to this new file instead of printing it");
+  command->add_option_function<std::string>(
+      "--to", [granting](const std::string& file) { granting->file = file == "-" ? "" : file; },
+      "The file to create for the token, or - for standard output (default)");
   add_wait_options(*command, granting->wait);
   command->footer(std::string(wait_help()) +
                   "\nExample:\n  muster admins grant prometheus --to prometheus.token --wait all");

@@ -2,10 +2,12 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <chrono>
 #include <iostream>
 #include <memory>
 #include <set>
 #include <string>
+#include <thread>
 
 #include "gossip/roster/invitation.h"
 #include "gossip/roster/token.h"
@@ -157,10 +159,22 @@ crdt::Result<void> withdraw(const InviteOptions& options, const OperatorKey& key
   return {};
 }
 
+// A script may invite right after `muster serve &`, before the peer listens.
+crdt::Result<AdminClient> open_starting_peer(const AdminOptions& options) {
+  constexpr std::chrono::seconds kStartWithin{3};
+  const crdt::Instant deadline = read_clock().steady + kStartWithin;
+  while (true) {
+    auto client = AdminClient::open(options);
+    const bool waits = options.address.empty() && read_clock().steady < deadline;
+    if (!waits || (client && client->call("GET", "/healthz"))) return client;
+    std::this_thread::sleep_for(std::chrono::milliseconds(50));
+  }
+}
+
 int invite(const InviteOptions& options) {
   const auto key = read_operator_key(options.operator_key);
   if (!key) return failed(key.error(), kUnusable);
-  auto client = AdminClient::open(options.peer);
+  auto client = open_starting_peer(options.peer);
   if (!client) return failed(client.error(), kUnusable);
   if (!options.withdraw.empty()) {
     const auto withdrawn = withdraw(options, *key, *client);

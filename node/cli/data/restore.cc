@@ -147,7 +147,7 @@ crdt::Result<NamedFile> download_for_restore(const RestoreSource& source,
   return download_backup(
       *source.s3, source.location, target.cluster, target.dir,
       [&](const CopyProgress& done) { progress.show(done.rows, done.rows_total, done.bytes); },
-      [](const std::string& fault) { warn_of_restore(fault + "; trying an older backup"); });
+      warn_of_restore);
 }
 
 int restore_from(const NamedFile& file, const node::RestoreOptions& target,

@@ -152,6 +152,26 @@ TEST_F(S3BackupJob, AbortsTheUploadOfARunThatWasKilled) {
   EXPECT_FALSE(std::filesystem::exists(note));
 }
 
+TEST_F(S3BackupJob, APeerThatRestartsEmptyNeitherDeletesNorHidesItsEarlierBackups) {
+  node::Config config;
+  config.data_dir = path("store");
+  config.replica.name = "a";
+  config.replica.gossip.cluster = "test";
+  config.s3 = job.s3;
+  config.s3->backup.keep = 1;
+  const std::string maker = node::backup_job_of(config).maker;
+  EXPECT_EQ(node::backup_job_of(config).maker, maker);
+  const std::string earlier = plant(2, maker);
+  minio->put(earlier, std::string(100'000, 'x'));
+
+  std::filesystem::remove_all(path("store"));
+  tests::DiskStore(path("store")).write("channel/T/C", "text", "new");
+  EXPECT_EQ(node::run_backup_job(node::backup_job_of(config)).error, "");
+  EXPECT_THAT(keys(), AllOf(testing::SizeIs(2), testing::Contains(earlier)));
+  EXPECT_THAT(muster({"restore", url, "--data", path("restored")}),
+              HasSubstr(earlier + " is more than twice as large"));
+}
+
 TEST_F(S3BackupJob, RestoresAKeyOrTheNewestIntactBackupOfAPrefix) {
   const std::vector<std::string> back_up = {"backup", "--data", path("store"), "--to", url + "key"};
   muster(back_up);
