@@ -47,7 +47,8 @@ crdt::Result<BackupHeader> header_of(crdt::BytesView text) {
   }
 }
 
-crdt::Bytes checksum_of(crypto_generichash_state state) {
+crdt::Bytes checksum_of(const crypto_generichash_state& running) {
+  crypto_generichash_state state = running;
   crdt::Bytes sum(kChecksumBytes, '\0');
   crypto_generichash_final(&state, reinterpret_cast<unsigned char*>(sum.data()), sum.size());
   return sum;

@@ -73,7 +73,7 @@ void print(const RestoreReport& report, const std::string& source, const std::st
   if (!options.accept) {
     std::cout << "It becomes ready after syncing with a ready peer, or with all other peers if "
                  "they were\n"
-                 "restored too. If that is impossible, run muster serve --accept-restored once.\n";
+                 "restored too. If it is the only peer, run muster serve --accept-restored once.\n";
   }
   std::cout
       << "Keep peers that were removed after the backup switched off. If no other peer knows of\n"

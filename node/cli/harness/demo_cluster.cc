@@ -62,7 +62,8 @@ pid_t DemoCluster::pid_of(int peer) const {
 crdt::Result<void> DemoCluster::lay_out() {
   std::error_code error;
   std::filesystem::create_directories(options_.folder, error);
-  if (error) return crdt::Error("cannot make " + options_.folder.string() + ": " + error.message());
+  if (error)
+    return crdt::Error("cannot create " + options_.folder.string() + ": " + error.message());
   options_.folder = std::filesystem::canonical(options_.folder);
   const crdt::Rng::Seed fresh = seed_from_system();
   const auto secret =
@@ -79,7 +80,7 @@ crdt::Result<void> DemoCluster::lay_out() {
     peer.name = "peer-" + std::to_string(number);
     peer.folder = options_.folder / peer.name;
     std::filesystem::create_directories(peer.folder, error);
-    if (error) return crdt::Error("cannot make " + peer.folder.string() + ": " + error.message());
+    if (error) return crdt::Error("cannot create " + peer.folder.string() + ": " + error.message());
     const auto identity = identity_in(peer.folder / "identity.key");
     if (!identity) return identity.error();
     peer.key = gossip::public_key_of(*identity);
