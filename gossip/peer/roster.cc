@@ -246,8 +246,7 @@ void Peer::meet(const PublicKey& key, const std::vector<crdt::Record>& lineage) 
     if (const auto told = publish(record); !told) return refuse(told.error().message);
   }
   note(Severity::kInfo,
-       "added " + standing->member.name +
-           " to the roster: it joined through a peer that was unreachable from here");
+       "added " + standing->member.name + " to the roster: it joined through another peer");
   follow_roster(now_);
 }
 

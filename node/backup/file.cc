@@ -66,6 +66,9 @@ class Reader {
 
   crdt::Result<BackupSummary> read() {
     if (const auto first = take(kBackupMagic.size()); first != kBackupMagic) {
+      if (first.starts_with("\x1F\x8B")) {
+        return crdt::Error("is compressed; use zcat FILE | muster restore -");
+      }
       return crdt::Error(first.starts_with('{')
                              ? "is JSON, not a backup; to load an export, use muster import"
                              : "is not a backup that this version of Muster can read");

@@ -15,7 +15,7 @@ constexpr std::array<std::string_view, 8> kExplainedReasons{
     "starting", "draining", "joining", "removed", "read-only", "catching up", "damaged", "clock"};
 
 std::string activate_command(const std::string& name) {
-  return "`muster peers activate " + name + " --operator-key FILE`";
+  return "`muster peers activate " + name + "`";
 }
 
 // Takes the status itself or an entry of "peers". Peers of a static cluster have no state.

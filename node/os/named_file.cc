@@ -12,6 +12,7 @@
 
 #include "node/os/rights.h"
 #include "node/os/secret_text.h"
+#include "node/os/text_file.h"
 
 namespace node {
 namespace {
@@ -81,6 +82,17 @@ crdt::Result<std::string> read_first_line(const std::string& path) {
   const auto file = open_in_place(path);
   if (!file) return file.error();
   return read_secret_line(*file->in, path);
+}
+
+crdt::Result<std::string> read_text_input(const std::string& path) {
+  const auto file = open_to_read(path);
+  if (!file) return file.error();
+  std::string text(kTextFileBytesMax + 1, 0);
+  text.resize(static_cast<std::size_t>(file->in->read(text.data(), std::ssize(text)).gcount()));
+  if (file->in->bad())
+    return crdt::Error("cannot read " + file->name + ": " + std::strerror(errno));
+  if (text.size() > kTextFileBytesMax) return crdt::Error(file->name + " is larger than 1 MiB");
+  return {boost::system::in_place_value, std::move(text)};
 }
 
 std::string temporary_dir() {

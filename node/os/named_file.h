@@ -25,6 +25,9 @@ struct NamedFile {
 // Returns the key, token or secret on the first line that is not blank. See clean_secret().
 [[nodiscard]] crdt::Result<std::string> read_first_line(const std::string& path);
 
+// Returns the whole text, which may have kTextFileBytesMax bytes.
+[[nodiscard]] crdt::Result<std::string> read_text_input(const std::string& path);
+
 // Returns TMPDIR, or else /var/tmp, because /tmp is often held in memory.
 [[nodiscard]] std::string temporary_dir();
 

@@ -41,7 +41,7 @@ bool is_quoted_secret(std::string_view secret) {
   });
 }
 
-// Secrets can contain '=' too, as Base64 padding or in a password, so the part before it must look
+// Secrets can contain '=' too, as padding or in a password, so the part before it must look
 // like the name of a variable.
 bool is_assignment(std::string_view secret) {
   const std::size_t equals = secret.find('=');
@@ -50,8 +50,10 @@ bool is_assignment(std::string_view secret) {
   if (name.starts_with("export ")) name = slack::trim(name.substr(7));
   const auto in_name = [](char c) { return slack::is_letter(c) || slack::is_digit(c) || c == '_'; };
   if (name.empty() || slack::is_digit(name[0]) || !std::ranges::all_of(name, in_name)) return false;
-  if (std::ranges::none_of(name, [](char c) { return c >= 'a' && c <= 'z'; })) return true;
-  if (secret.find_first_not_of('=', equals) == std::string_view::npos) return false;
+  const bool capitals = std::ranges::none_of(name, [](char c) { return c >= 'a' && c <= 'z'; });
+  const bool has_value = secret.find_first_not_of('=', equals) != std::string_view::npos;
+  if (!has_value) return capitals && name.find('_') != std::string_view::npos;
+  if (capitals) return true;
   const std::string lower = slack::to_lower(name);
   return std::ranges::any_of(std::array{"secret", "token", "key"},
                              [&](const char* word) { return lower.find(word) != lower.npos; });

@@ -44,6 +44,8 @@ TEST(CommandLine, AWrongLineNamesTheCommandWhoseHelpItNeeds) {
            {{"onboard", "users.json"}, "--config or MUSTER_CONFIG; see muster onboard --help"},
            {{"onboard", "-", "--team", "acme"}, "--team: \"acme\" is not a Slack id"},
            {{"personas", "remove", "U1", "", "--data", "x"}, "the emoji is empty"},
+           {{"manifest", "--url", "https://a.test/slack/events/"}, "leave out /slack/events"},
+           {{"config", "set", "k", "--data", "x"}, "a value or --file is required"},
            {{"serve"}, "see muster serve --help\n"},
            {{"demo", "--foo"}, "see muster demo --help\n"},
            {{"peers", "remove", "b"}, "see muster peers remove --help\n"},

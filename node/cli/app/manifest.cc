@@ -63,6 +63,11 @@ crdt::Result<std::string> parse_app_url(std::string_view text) {
   const auto url = parse_base_url(text);
   if (!url) return url.error();
   if (!url->secure) return crdt::Error("the URL must use https:// unless the host is loopback");
+  for (const char* path :
+       {"/slack/commands", "/slack/events", "/slack/interactions", "/slack/oauth/callback"}) {
+    if (!url->text.ends_with(path)) continue;
+    return crdt::Error(std::string("leave out ") + path + "; Muster adds its own paths to the URL");
+  }
   return {boost::system::in_place_value, url->text};
 }
 

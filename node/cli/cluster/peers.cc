@@ -149,10 +149,10 @@ std::string may_be_lost(const Json& peer) {
            " is not directly linked to this peer, and its last changes may still be in transit; "
            "run this command on a peer that is linked to it";
   }
-  std::string text = name + " is unreachable, and its changes after log position " +
-                     std::to_string(covered) + " may exist on no other peer";
+  std::string text = name + " is unreachable, and its latest changes may exist on no other peer";
   if (head > covered) {
-    text += "; it had at least " + plural(head - covered, "more change") + " at the last contact";
+    text += "; it had at least " + plural(head - covered, "unreplicated change") +
+            " at the last contact";
   }
   return text;
 }

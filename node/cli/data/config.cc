@@ -13,6 +13,8 @@
 #include "node/cli/data/config_text.h"
 #include "node/cli/data/config_watch.h"
 #include "node/os/log.h"
+#include "node/os/named_file.h"
+#include "node/os/text_file.h"
 #include "slack/text/exact_json.h"
 #include "slack/text/form.h"
 #include "slack/text/utf8.h"
@@ -26,7 +28,8 @@ struct ConfigOptions {
   AdminOptions admin;
   WaitOptions wait;
   std::string key;  // For `list`, the prefix.
-  std::string value;
+  std::optional<std::string> value;
+  std::string value_file;
   std::optional<std::string> if_version;
   bool json = false;
 };
@@ -101,8 +104,16 @@ int change_key(const ConfigOptions& options, std::string_view method, json body)
   return show(options, *client, answer);
 }
 
+crdt::Result<json> value_to_set(const ConfigOptions& options) {
+  if (options.value) return value_of(*options.value);
+  if (options.value_file.empty()) return crdt::Error("a value or --file is required");
+  const auto text = read_text_input(options.value_file);
+  if (!text) return text.error();
+  return value_of(std::string(without_padding(*text)));
+}
+
 int set(const ConfigOptions& options) {
-  const auto value = value_of(options.value);
+  const auto value = value_to_set(options);
   if (!value) return failed(value.error(), kUnusable);
   return change_key(options, "PUT", {{"value", *value}});
 }
@@ -167,8 +178,12 @@ void add_config(CLI::App& app, Action& action) {
       ->footer("Example:\n  muster config get oncall/channel");
   auto setting = std::make_shared<ConfigOptions>();
   CLI::App* command = add_one(*config, "set", "Set a key on every peer", setting, action, set);
-  command->add_option("value", setting->value, "JSON value; other text is stored as a string")
-      ->required();
+  CLI::Option* value =
+      command->add_option("value", setting->value, "JSON value; other text is stored as a string");
+  command
+      ->add_option("--file", setting->value_file,
+                   "Read the value from this file, or - for standard input")
+      ->excludes(value);
   command->add_option(
       "--if-version", setting->if_version,
       "Set the key only if it has this version on this peer; '' requires a new key");

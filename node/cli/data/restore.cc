@@ -65,11 +65,10 @@ void print(const RestoreReport& report, const std::string& source, const std::st
   std::cout << "restored " << report.node << " of " << header.cluster << " to " << dir << " as of "
             << header.made_at << ": " << plural(header.digest.documents, "document") << ", "
             << plural(header.digest.records, "record") << "\nsource: " << escape_control(source)
-            << "\n\nNext, start the peer"
+            << "\n\n"
             << (options.place.config.empty()
-                    ? " with \"data_dir\": \"" + dir + "\" in its configuration"
-                    : "")
-            << ".\n";
+                    ? "To serve this store, start a peer with \"data_dir\": \"" + dir + "\".\n"
+                    : "Next, start the peer.\n");
   if (!options.accept) {
     std::cout << "It becomes ready after syncing with a ready peer, or with all other peers if "
                  "they were\n"
@@ -160,6 +159,9 @@ int restore_from(const NamedFile& file, const node::RestoreOptions& target,
   }();
   if (!report) return failed(report.error());
   print(*report, file.name, target.dir, options);
+  if (is_s3_location(options.file) && report->summary.header.digest.documents == 0) {
+    warn_of_restore("the backup contains no incidents or settings; --list shows older backups");
+  }
   if (const std::size_t locked = report->tokens.stored - report->tokens.decrypted; locked > 0) {
     warn_of_restore("the backup contains " + plural(locked, "Slack OAuth token") +
                     (target.cluster_secret ? " that this peer's cluster secret does not decrypt"

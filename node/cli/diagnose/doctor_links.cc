@@ -58,7 +58,7 @@ Finding explain_probe(const nlohmann::json& peer, const PeerProbe& probe,
   using Reached = PeerProbe::Reached;
   const std::string name = fields::text_at(peer, "name");
   const std::string no_link = no_link_text(peer);
-  const std::string removal = "`muster peers remove " + name + " --force --operator-key FILE`";
+  const std::string removal = "`muster peers remove " + name + " --force`";
   switch (probe.reached) {
     case Reached::kNobody:
       return {

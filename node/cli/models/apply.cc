@@ -11,7 +11,7 @@
 #include "node/cli/common/wait_options.h"
 #include "node/core/display_text.h"
 #include "node/os/log.h"
-#include "node/os/text_file.h"
+#include "node/os/named_file.h"
 #include "slack/text/form.h"
 #include "slack/text/json_file.h"
 #include "slack/text/json_reader.h"
@@ -30,17 +30,9 @@ struct ApplyOptions {
 };
 
 crdt::Result<nlohmann::json> read_apply_file(const std::string& path) {
-  std::string bytes;
-  if (path == "-") {
-    bytes.resize(kTextFileBytesMax + 1);
-    bytes.resize(static_cast<std::size_t>(std::cin.read(bytes.data(), std::ssize(bytes)).gcount()));
-    if (bytes.size() > kTextFileBytesMax) return crdt::Error("standard input is larger than 1 MiB");
-  } else {
-    auto file = read_text_file(path);
-    if (!file) return file.error();
-    bytes = std::move(file->text);
-  }
-  auto parsed = slack::parse_json_file(bytes);
+  const auto text = read_text_input(path);
+  if (!text) return text.error();
+  auto parsed = slack::parse_json_file(*text);
   if (!parsed) return crdt::Error(path + ": " + parsed.error().message);
   if (!parsed->is_object()) return crdt::Error(path + ": $: expected an object");
   if (slack::json_text(*parsed).size() <= kApplyFileBytesMax) return parsed;

@@ -59,6 +59,10 @@ TEST_F(PeerInAShell, IsFoundThroughTheVariableAndReadsPipes) {
   ASSERT_TRUE(tests::poll_until([&] { return cluster.command(0, "C1", "add rotate the logs"); }));
   EXPECT_THAT(bash_output(in_peer + "muster export | tee copy | muster import - && cat copy"),
               HasSubstr("rotate the logs"));
+  EXPECT_THAT(bash_output(in_peer + "echo '[5]' | muster config set k --file -"),
+              testing::StartsWith("[5]\n"));
+  EXPECT_THAT(bash_output(in_peer + "muster backup --to - | gzip | muster restore - --data x || :"),
+              HasSubstr("standard input is compressed"));
   EXPECT_THAT(bash_output(in_peer + "muster serve || true"), HasSubstr("is already open"));
 }
 

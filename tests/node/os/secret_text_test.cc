@@ -43,7 +43,7 @@ TEST(SecretText, RefusesQuotesAndAssignmentsWithoutRepeatingTheSecret) {
 
 TEST(SecretText, KeepsEqualsSignsAndQuotesThatBelongToTheSecret) {
   for (const char* text : {"whsec_MfKEY9r8GKYqrTwjUPD8ILPZIo2LaLa=", "c2VjcmV0cw==", "pass=word",
-                           "a+b/c=d", "it's long", "two words"}) {
+                           "a+b/c=d", "JBSWY3DPEE======", "it's long", "two words"}) {
     EXPECT_EQ(clean_secret(text).value(), text);
   }
 }
