@@ -2,6 +2,7 @@
 #include "node/audit/entry.h"
 
 #include <gtest/gtest.h>
+#include <rapidcheck/gtest.h>
 
 #include <algorithm>
 #include <tuple>

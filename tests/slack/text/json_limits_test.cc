@@ -1,6 +1,7 @@
 // The limits that keep a small JSON text from becoming a large tree.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <rapidcheck/gtest.h>
 
 #include <nlohmann/json.hpp>
 
