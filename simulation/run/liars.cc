@@ -88,7 +88,8 @@ void Liars::check_blame(std::string_view status) {
     if (!peer.contains("lies")) continue;
     const std::string name = peer.at("name");
     if (lied_.contains(name)) {
-      if (refused.find(name + " broke") != std::string::npos) coverage_.reach(Mark::kLiarNamed);
+      if (refused.find(name + " violated the protocol") != std::string::npos)
+        coverage_.reach(Mark::kLiarNamed);
     } else if (!misled_) {
       fail("nobody honest is called a liar", std::string(name).append(", of ").append(refused));
     }
