@@ -24,8 +24,9 @@ if [ "$script" = "$here/story_test.mjs" ] && ! command -v prometheus-alertmanage
   echo "skipped: prometheus-alertmanager is not installed"
   exit 77
 fi
+# Later versions of Playwright may refuse Debian 12's Node.js 18.
 if ! "$here/../support/npm_install.sh" "$MUSTER_PACKAGES" \
-  playwright-core@1.64.1 axe-core@4.14.1; then
+  playwright-core@1.60.0 axe-core@4.14.1; then
   echo "skipped: npm cannot install Playwright and axe-core"
   exit 77
 fi

@@ -259,7 +259,10 @@ TEST_F(Behind, OnlySlacksPathsAreServed) {
 // hash chose the peers, tries took turns between two of them.
 TEST_F(Behind, NoRequestFailsWhereMostPeersHaveAnotherSigningSecret) {
   for (const int peer : {1, 2, 3}) backends->kill(peer);
-  std::ofstream(scratch.path() / "peers" / "signing-secret") << "another";
+  // The shared file stays as it is, because the running peers would reload it.
+  const auto other_secret = scratch.path() / "other-secret";
+  std::ofstream(other_secret) << "another";
+  backends->add_settings({{"slack", {{"signing_secret_file", other_secret.string()}}}});
   for (const int peer : {1, 2, 3}) start(peer);
   ASSERT_TRUE(proxy->wait_until_all_up());
   const long before = proxy->redispatched();

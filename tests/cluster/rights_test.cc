@@ -225,7 +225,7 @@ TEST_F(Rights, ABackupLeavesThePeerItsRoomWhoeverOwnsTheFolderItGoesTo) {
     fs::permissions(disk + "/own", fs::perms(0700));
     const std::string said =
         tests::run_muster({"backup", "--data", store, "--to", disk + "/own/backup"}, 1);
-    return said.find("on the disk that the peer stores to") != std::string::npos &&
+    return said.find("is free on the peer's disk") != std::string::npos &&
            fs::is_empty(disk + "/own");
   });
   if (WEXITSTATUS(ended) == kNowhere) GTEST_SKIP() << "needs a disk of its own";

@@ -1,9 +1,15 @@
-// A secret as a file or a variable holds it.
+// A secret as an operator saved it, including a webhook's.
 #include "node/os/secret_text.h"
 #include "node/os/text_file.h"
+#include "slack/incident/webhooks/signature.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(secret) {
-  const auto secret = node::clean_secret(bytes);
-  if (secret) CHECK(node::without_padding(*secret) == *secret);
+  const auto cleaned = node::clean_secret(bytes);
+  if (cleaned) CHECK(node::without_padding(*cleaned) == *cleaned);
+
+  const auto secret = slack::incident::webhooks::decode_secret(bytes);
+  if (!secret) return;
+  CHECK(secret->size() >= 24 && secret->size() <= 64);
+  CHECK(slack::incident::webhooks::signature_header({*secret}, "id", 1, bytes).size() == 47);
 }

@@ -62,6 +62,8 @@ class DemoCluster {
   // Gives the peers a cluster secret and merges `settings` into their configurations. Call it
   // before any peer starts.
   [[nodiscard]] crdt::Result<void> enable_oauth(nlohmann::json settings);
+  // Merges `settings` into the configuration of each peer that starts from now on.
+  void add_settings(const nlohmann::json& settings) { settings_.merge_patch(settings); }
 
   // Returns when the peer listens.
   [[nodiscard]] crdt::Result<void> start(int peer);

@@ -87,7 +87,8 @@ std::optional<RouteResponse> Onboarding::step(Job& job) {
     return user_error(503, account, " could not be stored; send the file again");
   }
   // The entry is stored with the first user, so a file that a crash interrupts has one too.
-  if (!std::exchange(job.audited, true)) job.request.audit(job.audit_event());
+  const bool changes = job.changed > 0 || job.enrolls;
+  if (changes && !std::exchange(job.audited, true)) job.request.audit(job.audit_event());
   return std::nullopt;
 }
 
@@ -101,7 +102,9 @@ std::optional<RouteResponse> Onboarding::check(Job& job, const Account& account,
     return user_error(409, account, " is disconnecting; try again later, or leave the user out");
   }
   job.pairs += entry.size();
+  const Mode mode = user->mode;
   job.changed += job.apply(entry, *user);
+  job.enrolls = job.enrolls || user->mode != mode;
   if (user->pairs.size() > kPairsMax) {
     return user_error(400, account,
                       " would have more than " + std::to_string(kPairsMax) + " pairs");

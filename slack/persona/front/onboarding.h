@@ -36,6 +36,7 @@ class Onboarding {
     std::size_t pairs = 0;
     std::size_t changed = 0;
     std::vector<std::string> pending{};
+    bool enrolls = false;  // Whether the file adds a user.
     bool audited = false;
 
     // Returns the number of pairs that changed.
