@@ -129,8 +129,11 @@ void PersonaWorkload::executed(const ExecutedCall& sent) {
 }
 
 // The new token is lost if its response is, or if the caller loses its memory before it commits.
+// It is also lost if the caller was removed without hearing of it, because members refuse links
+// from a removed peer.
 void PersonaWorkload::watch_refresh(const ExecutedCall& sent, Member& member) {
-  if (!sent.answered || cluster_.mind(sent.from) != sent.mind) {
+  const bool removed = cluster_.place(sent.from) == Place::kLeft;
+  if (!sent.answered || cluster_.mind(sent.from) != sent.mind || removed) {
     coverage_.reach(Mark::kRefreshLost);
     member.token_lost = true;
     member.settings.token_lost();
