@@ -27,11 +27,12 @@ std::string framed(std::string_view text, const TextStyle& style) {
 
 ChatSession::ChatSession(ChatRoute route, DemoSlack& slack, const DemoProfiles& profiles,
                          std::ostream& out, bool colours, Pause pause)
-    : slack_(slack),
-      profiles_(profiles),
-      chat_(std::move(route), slack, [this](const HttpAnswer& answer) { print_answer(answer); }),
-      out_(out),
-      pause_(std::move(pause)),
+    : fake_slack(slack),
+      sample_profiles(profiles),
+      demo_chat(std::move(route), slack,
+                [this](const HttpAnswer& answer) { print_answer(answer); }),
+      output(out),
+      wait_for(std::move(pause)),
       style_{colours, demo_names()},
       plain_{false, demo_names()} {
   style_.names[slack::fake::kBotUserId] = plain_.names[slack::fake::kBotUserId] = "Muster";
@@ -43,29 +44,29 @@ void ChatSession::begin_line(const DemoLine& line) {
   if (!keeps) watched_ = nullptr;
 }
 
-std::string ChatSession::prompt() const { return user_ + " #" + channel_ + ": "; }
+std::string ChatSession::prompt() const { return current_user + " #" + channel_ + ": "; }
 
-void ChatSession::print(std::string_view answer) { out_ << framed(answer, style_) << std::flush; }
+void ChatSession::print(std::string_view answer) { output << framed(answer, style_) << std::flush; }
 
 void ChatSession::watch(View view) {
   watched_ = std::move(view);
-  last_answer_ = watched_(plain_);
+  last_answer = watched_(plain_);
   print(watched_(style_));
 }
 
 void ChatSession::say(std::string_view text) {
-  out_ << "   " << paint(style_, "2", text) << "\n" << std::flush;
+  output << "   " << paint(style_, "2", text) << "\n" << std::flush;
 }
 
 void ChatSession::print_answer(const HttpAnswer& answer) {
-  last_answer_.clear();
+  last_answer.clear();
   if (answer.status == 200 && answer.body.empty()) return;
-  last_answer_ = draw_body(answer.body, plain_);
+  last_answer = draw_body(answer.body, plain_);
   print(draw_body(answer.body, style_));
 }
 
 crdt::Result<void> ChatSession::perform_one(const AgainLine& line) {
-  return chat_.again(line.peer);
+  return demo_chat.again(line.peer);
 }
 
 crdt::Result<void> ChatSession::perform_one(const QuitLine&) {
@@ -74,31 +75,31 @@ crdt::Result<void> ChatSession::perform_one(const QuitLine&) {
 }
 
 crdt::Result<void> ChatSession::perform_one(const SleepLine& line) {
-  if (pause_(line.time)) return {};
+  if (wait_for(line.time)) return {};
   return crdt::Error("interrupted");
 }
 
 crdt::Result<void> ChatSession::perform_one(const AsLine& line) {
-  user_ = line.user;
-  say("now typing as " + user_ + " (" + user_id_of(user_) + ")");
+  current_user = line.user;
+  say("now typing as " + current_user + " (" + user_id_of(current_user) + ")");
   return {};
 }
 
 crdt::Result<void> ChatSession::perform_one(const ExpectLine& line) {
   const auto holds = [&] {
-    return (last_answer_.find(line.text) != std::string::npos) == line.wanted;
+    return (last_answer.find(line.text) != std::string::npos) == line.wanted;
   };
-  const std::string seen = last_answer_;
+  const std::string seen = last_answer;
   const auto deadline = read_clock().steady + kBoardWithin;
   while (watched_ && !holds() && read_clock().steady < deadline) {
-    if (!pause_(kPollEvery)) return crdt::Error("interrupted");
-    last_answer_ = watched_(plain_);
+    if (!wait_for(kPollEvery)) return crdt::Error("interrupted");
+    last_answer = watched_(plain_);
   }
-  if (last_answer_ != seen) print(watched_(style_));
+  if (last_answer != seen) print(watched_(style_));
   if (holds()) return {};
-  if (last_answer_.empty()) return crdt::Error("there is no answer to check yet");
+  if (last_answer.empty()) return crdt::Error("there is no answer to check yet");
   return crdt::Error("the last answer " + std::string(line.wanted ? "lacks" : "contains") + " \"" +
-                     line.text + "\"; it is:\n" + last_answer_);
+                     line.text + "\"; it is:\n" + last_answer);
 }
 
 }  // namespace node::cli

@@ -77,13 +77,13 @@ class ChatSession {
   void print(std::string_view answer);
   void say(std::string_view text);
 
-  DemoSlack& slack_;
-  const DemoProfiles& profiles_;
-  DemoChat chat_;
-  std::ostream& out_;
-  Pause pause_;
-  std::string user_ = "ann";
-  std::string last_answer_;  // As text without colours: what `expect` looks at.
+  DemoSlack& fake_slack;
+  const DemoProfiles& sample_profiles;
+  DemoChat demo_chat;
+  std::ostream& output;
+  Pause wait_for;
+  std::string current_user = "ann";
+  std::string last_answer;  // As text without colours: what `expect` looks at.
 
  private:
   void print_answer(const HttpAnswer& answer);

@@ -10,12 +10,12 @@
 namespace node::cli {
 
 DemoPersonas::DemoPersonas(DemoCluster& cluster, DemoSlack& slack, DemoCluster::Pause pause)
-    : DemoProfiles(slack), cluster_(cluster), pause_(std::move(pause)) {}
+    : DemoProfiles(slack), cluster_(cluster), wait_for(std::move(pause)) {}
 
 void DemoPersonas::route_events() {
   std::vector<std::uint16_t> ports;
   for (int peer = 1; peer <= cluster_.size(); ++peer) ports.push_back(cluster_.slack_port(peer));
-  slack_.send_events_to(ports, cluster_.signing_secret());
+  fake_slack.send_events_to(ports, cluster_.signing_secret());
 }
 
 crdt::Result<void> DemoPersonas::set_up() {
@@ -30,15 +30,15 @@ crdt::Result<void> DemoPersonas::set_up() {
   PersonaAdmin ann(cluster_.admin(1), kDemoTeam, user_id_of("ann"));
   if (ann.entry().empty()) {
     const auto onboarded =
-        ann.onboard({{":palm_tree:", "ann (on vacation)", photos_.at("beach.jpg")},
-                     {":rotating_light:", "ann (on call)", photos_.at("siren.jpg")}});
+        ann.onboard({{":palm_tree:", "ann (on vacation)", photo_files.at("beach.jpg")},
+                     {":rotating_light:", "ann (on call)", photo_files.at("siren.jpg")}});
     if (!onboarded) return onboarded.error();
   }
   return ann.entry()["state"] == "pending" ? connect(1, "ann") : crdt::Result<void>();
 }
 
 crdt::Result<void> DemoPersonas::connect(int peer, const std::string& user) {
-  if (auto up = slack_.require_up(); !up) return up;
+  if (auto up = fake_slack.require_up(); !up) return up;
   if (!cluster_.running(peer)) return crdt::Error(name_of(peer) + " is down");
   const std::uint16_t port = cluster_.slack_port(peer);
   const auto connected = DemoSlack::consent(user_id_of(user), {port, port});
@@ -47,9 +47,9 @@ crdt::Result<void> DemoPersonas::connect(int peer, const std::string& user) {
 
 crdt::Result<void> DemoPersonas::set_status(int peer, const std::string& user,
                                             const std::string& emoji) {
-  if (auto up = slack_.require_up(); !up) return up;
+  if (auto up = fake_slack.require_up(); !up) return up;
   if (!cluster_.running(peer)) return crdt::Error(name_of(peer) + " is down");
-  const std::string event = slack_.status_event(user_id_of(user), emoji);
+  const std::string event = fake_slack.status_event(user_id_of(user), emoji);
   const auto answer = cluster_.send(peer, signed_body(event, cluster_.signing_secret()));
   if (!answer) return answer.error();
   if (answer->status == 200) return wait_for_queue(peer, user);
@@ -59,8 +59,8 @@ crdt::Result<void> DemoPersonas::set_status(int peer, const std::string& user,
 crdt::Result<void> DemoPersonas::wait_for_queue(int peer, const std::string& user) {
   PersonaAdmin admin(cluster_.admin(peer), kDemoTeam, user_id_of(user));
   const auto deadline = read_clock().steady + DemoCluster::kSettleWithin;
-  while ((admin.queued() || slack_.sending_events()) && read_clock().steady < deadline) {
-    if (!pause_(std::chrono::milliseconds(5))) return crdt::Error("interrupted");
+  while ((admin.queued() || fake_slack.sending_events()) && read_clock().steady < deadline) {
+    if (!wait_for(std::chrono::milliseconds(5))) return crdt::Error("interrupted");
     // The browser page is served during the pause.
     if (!cluster_.running(peer)) return crdt::Error(name_of(peer) + " is down");
   }

@@ -5,13 +5,13 @@
 
 namespace node::cli {
 
-DemoProfiles::DemoProfiles(DemoSlack& slack) : slack_(slack), photos_(paint_demo_photos()) {
-  slack_.with([&](DemoSlack::Workspace& workspace) {
+DemoProfiles::DemoProfiles(DemoSlack& slack) : fake_slack(slack), photo_files(paint_demo_photos()) {
+  fake_slack.with([&](DemoSlack::Workspace& workspace) {
     for (const std::string_view name : kDemoUsers) {
       const bool ann = name == "ann";
       workspace.users().add({.id = user_id_of(name),
                              .name = std::string(name),
-                             .photo = ann ? photos_.at("ann.jpg") : "",
+                             .photo = ann ? photo_files.at("ann.jpg") : "",
                              .admin = ann,
                              .handle = std::string(name),
                              .real_name = std::string(name)});
@@ -21,9 +21,9 @@ DemoProfiles::DemoProfiles(DemoSlack& slack) : slack_(slack), photos_(paint_demo
 }
 
 std::string DemoProfiles::draw_profile(const std::string& user) const {
-  const slack::fake::SlackUser profile = slack_.profile(user_id_of(user));
+  const slack::fake::SlackUser profile = fake_slack.profile(user_id_of(user));
   std::string photo = profile.photo.empty() ? "default avatar" : "custom";
-  for (const auto& [file, bytes] : photos_) {
+  for (const auto& [file, bytes] : photo_files) {
     if (bytes == profile.photo) photo = file;
   }
   return "name: " + profile.name + " · photo: " + photo +
@@ -31,8 +31,8 @@ std::string DemoProfiles::draw_profile(const std::string& user) const {
 }
 
 std::string DemoProfiles::photo_or_text(const std::string& text) const {
-  const auto photo = photos_.find(text);
-  return photo == photos_.end() ? text : photo->second;
+  const auto photo = photo_files.find(text);
+  return photo == photo_files.end() ? text : photo->second;
 }
 
 }  // namespace node::cli

@@ -20,8 +20,8 @@ class DemoProfiles {
   [[nodiscard]] std::string photo_or_text(const std::string& text) const;
 
  protected:
-  DemoSlack& slack_;
-  std::map<std::string, std::string> photos_;  // By file name.
+  DemoSlack& fake_slack;
+  std::map<std::string, std::string> photo_files;  // By file name.
 };
 
 }  // namespace node::cli

@@ -29,7 +29,7 @@ crdt::Result<void> DemoSession::perform(const DemoLine& line) {
 crdt::Result<void> DemoSession::perform_one(const AlertLine& line) {
   const auto report = controls_.perform(line);
   if (!report) return report.error();
-  last_answer_ = *report;
+  last_answer = *report;
   print(*report);
   return {};
 }
@@ -87,15 +87,15 @@ std::string DemoSession::draw_status(const TextStyle& style) {
   return out + paint(style, "33", differ + name_of(hashes.front().first));
 }
 
-crdt::Result<void> DemoSession::perform_one(const WaitLine&) { return cluster_.settle(pause_); }
+crdt::Result<void> DemoSession::perform_one(const WaitLine&) { return cluster_.settle(wait_for); }
 
 crdt::Result<void> DemoSession::perform_one(const HelpLine&) {
-  out_ << demo_help() << "\n" << std::flush;
+  output << demo_help() << "\n" << std::flush;
   return {};
 }
 
 crdt::Result<void> DemoSession::perform_one(const EmojiLine& line) {
-  const std::string user = line.user.value_or(user_);
+  const std::string user = line.user.value_or(current_user);
   const std::string before = personas_.draw_profile(user);
   if (auto set = personas_.set_status(line.peer, user, line.emoji); !set) return set;
   print("before  " + before);
@@ -105,7 +105,7 @@ crdt::Result<void> DemoSession::perform_one(const EmojiLine& line) {
 }
 
 crdt::Result<void> DemoSession::perform_one(const ConnectLine& line) {
-  const std::string user = line.user.value_or(user_);
+  const std::string user = line.user.value_or(current_user);
   if (auto connected = personas_.connect(line.peer, user); !connected) return connected;
   say(user + " followed the consent link and pressed Allow");
   return {};

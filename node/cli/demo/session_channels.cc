@@ -47,8 +47,8 @@ std::string draw_channel_messages(const std::vector<ChannelMessage>& messages,
 }  // namespace
 
 ChatActor ChatSession::enter_channel(const AddressedLine& line) {
-  ChatActor actor{user_id_of(line.user.value_or(user_)), "", line.peer};
-  slack_.with([&](DemoSlack::Workspace& workspace) {
+  ChatActor actor{user_id_of(line.user.value_or(current_user)), "", line.peer};
+  fake_slack.with([&](DemoSlack::Workspace& workspace) {
     actor.channel = demo_channel_id(workspace, channel_);
     workspace.directory().at(actor.channel).name = channel_;
     workspace.directory().at(actor.channel).members.insert(actor.user);
@@ -59,7 +59,7 @@ ChatActor ChatSession::enter_channel(const AddressedLine& line) {
 
 ChatSession::Messages ChatSession::visible_messages(const std::string& user) const {
   Messages all;
-  slack_.with([&](DemoSlack::Workspace& workspace) {
+  fake_slack.with([&](DemoSlack::Workspace& workspace) {
     all = workspace.messages(demo_channel_id(workspace, channel_));
     const Messages& direct = workspace.direct_messages(user);
     all.insert(all.end(), direct.begin(), direct.end());
@@ -82,20 +82,20 @@ crdt::Result<void> ChatSession::await_result(int peer, const std::string& user,
                                              const Messages& before) {
   const auto start = read_clock().steady;
   for (;;) {
-    if (!slack_.modal(user).is_null()) return show_modal(peer, user);
+    if (!fake_slack.modal(user).is_null()) return show_modal(peer, user);
     Messages replies = changed_messages(user, before);
     const bool changed = !replies.empty();
     std::erase_if(replies, [](const ChannelMessage& one) { return one.seen_by.empty(); });
     if (!replies.empty()) {
       for (const ChannelMessage& reply : replies) printed_replies_.insert(reply.ts);
       last_reply_ts_ = replies.back().ts;
-      last_answer_ = draw_channel_messages(replies, plain_, "");
+      last_answer = draw_channel_messages(replies, plain_, "");
       print(draw_channel_messages(replies, style_, ""));
       return {};
     }
     const auto waited = read_clock().steady - start;
     if (waited >= (changed ? kDemoReplyWithin : slack::fake::Views::kTriggerLifetime)) break;
-    if (!pause_(std::chrono::milliseconds(5))) return crdt::Error("interrupted");
+    if (!wait_for(std::chrono::milliseconds(5))) return crdt::Error("interrupted");
   }
   watch([this, user, before](const TextStyle& style) {
     return draw_channel_messages(changed_messages(user, before), style, "nothing has changed yet");
@@ -106,7 +106,7 @@ crdt::Result<void> ChatSession::await_result(int peer, const std::string& user,
 crdt::Result<void> ChatSession::perform_one(const SlackLine& line) {
   const ChatActor actor = enter_channel(line);
   const Messages before = visible_messages(actor.user);
-  const auto ts = chat_.command(actor, line.command + " " + line.text);
+  const auto ts = demo_chat.command(actor, line.command + " " + line.text);
   if (!ts) return ts.error();
   if (ts->empty()) return await_result(line.peer, actor.user, before);
   last_reply_ts_ = *ts;
@@ -121,7 +121,7 @@ crdt::Result<void> ChatSession::perform_one(const PressLine& line) {
   std::ranges::sort(before, std::greater(), [&](const ChannelMessage& one) {
     return std::pair(one.ts == last_reply_ts_, one.ts);
   });
-  const auto sent = chat_.interact(line.peer, [&](DemoSlack::Workspace& workspace) {
+  const auto sent = demo_chat.interact(line.peer, [&](DemoSlack::Workspace& workspace) {
     crdt::Result<std::string> body = crdt::Error("no message shows the button " + line.label);
     for (const ChannelMessage& message : before) {
       if (message.ts != last_reply_ts_ && printed_replies_.contains(message.ts)) continue;
@@ -139,7 +139,7 @@ crdt::Result<void> ChatSession::perform_one(const PressLine& line) {
 crdt::Result<void> ChatSession::perform_one(const SayLine& line) {
   const ChatActor actor = enter_channel(line);
   const Messages before = visible_messages(actor.user);
-  const auto events = chat_.say(actor, line.text);
+  const auto events = demo_chat.say(actor, line.text);
   if (!events) return events.error();
   if (*events > 1) return await_result(line.peer, actor.user, before);  // One is app_mention.
   say("posted in #" + channel_);
@@ -149,14 +149,14 @@ crdt::Result<void> ChatSession::perform_one(const SayLine& line) {
 crdt::Result<void> ChatSession::perform_one(const PinLine& line) {
   const ChatActor actor = enter_channel(line);
   std::string ts;
-  for (const ChannelMessage& message : slack_.messages(actor.channel)) {
+  for (const ChannelMessage& message : fake_slack.messages(actor.channel)) {
     const bool matches = message.text.find(escape_typed(line.text)) != std::string::npos;
     if (matches && message.user != slack::fake::kBotUserId) ts = message.ts;
   }
   if (ts.empty())
     return crdt::Error("no message matches in #" + channel_ + "; try " + line_prefix(line.peer) +
                        "say TEXT");
-  const auto events = chat_.send_events_of(line.peer, [&](DemoSlack::Workspace& workspace) {
+  const auto events = demo_chat.send_events_of(line.peer, [&](DemoSlack::Workspace& workspace) {
     workspace.people().pin(read_clock().wall, actor.channel, actor.user, ts);
   });
   if (!events) return events.error();
@@ -167,7 +167,8 @@ crdt::Result<void> ChatSession::perform_one(const PinLine& line) {
 crdt::Result<void> ChatSession::perform_one(const ChannelLine& line) {
   channel_ = line.name;
   std::string id;
-  slack_.with([&](DemoSlack::Workspace& workspace) { id = demo_channel_id(workspace, channel_); });
+  fake_slack.with(
+      [&](DemoSlack::Workspace& workspace) { id = demo_channel_id(workspace, channel_); });
   say("switched to #" + channel_ + " (" + id + ")");
   return {};
 }
@@ -175,7 +176,7 @@ crdt::Result<void> ChatSession::perform_one(const ChannelLine& line) {
 crdt::Result<void> ChatSession::perform_one(const ChannelsLine&) {
   watch([this](const TextStyle&) {
     std::string out;
-    slack_.with([&](DemoSlack::Workspace& workspace) {
+    fake_slack.with([&](DemoSlack::Workspace& workspace) {
       for (const std::string& id : workspace.channels()) {
         const slack::fake::SlackChannel* channel = workspace.directory().find(id);
         if (channel == nullptr || channel->is_direct()) continue;
@@ -191,7 +192,7 @@ crdt::Result<void> ChatSession::perform_one(const ChannelsLine&) {
 crdt::Result<void> ChatSession::perform_one(const LookLine&) {
   watch([this](const TextStyle& style) {
     Messages all;
-    slack_.with([&](DemoSlack::Workspace& workspace) {
+    fake_slack.with([&](DemoSlack::Workspace& workspace) {
       all = workspace.messages(demo_channel_id(workspace, channel_));
     });
     std::erase_if(all, [&](const auto& one) { return printed_replies_.contains(one.ts); });
@@ -203,8 +204,8 @@ crdt::Result<void> ChatSession::perform_one(const LookLine&) {
 }
 
 crdt::Result<void> ChatSession::perform_one(const DirectLine& line) {
-  watch([this, user = line.user.value_or(user_)](const TextStyle& style) {
-    return draw_channel_messages(slack_.messages(Directory::direct_channel(user_id_of(user))),
+  watch([this, user = line.user.value_or(current_user)](const TextStyle& style) {
+    return draw_channel_messages(fake_slack.messages(Directory::direct_channel(user_id_of(user))),
                                  style, user + " has no direct messages");
   });
   return {};

@@ -24,17 +24,17 @@ std::string draw_modal_input(const nlohmann::json& block) {
 }  // namespace
 
 crdt::Result<void> ChatSession::perform_one(const ProfileLine& line) {
-  watch([this, user = line.user.value_or(user_)](const TextStyle&) {
-    return profiles_.draw_profile(user);
+  watch([this, user = line.user.value_or(current_user)](const TextStyle&) {
+    return sample_profiles.draw_profile(user);
   });
   return {};
 }
 
 crdt::Result<void> ChatSession::perform_one(const SubmitLine& line) {
-  const std::string user = user_id_of(line.user.value_or(user_));
+  const std::string user = user_id_of(line.user.value_or(current_user));
   slack::fake::ModalInput input;
-  for (const auto& [field, text] : line.fields) input[field] = profiles_.photo_or_text(text);
-  if (auto submitted = chat_.submit({user, "", line.peer}, input); !submitted) return submitted;
+  for (const auto& [field, text] : line.fields) input[field] = sample_profiles.photo_or_text(text);
+  if (auto submitted = demo_chat.submit({user, "", line.peer}, input); !submitted) return submitted;
   watch([this, user](const TextStyle& style) { return draw_modal(user, style); });
   return {};
 }
@@ -46,7 +46,7 @@ crdt::Result<void> ChatSession::show_modal(int peer, const std::string& user) {
 }
 
 std::string ChatSession::draw_modal(const std::string& user, const TextStyle& style) const {
-  const nlohmann::json view = slack_.modal(user);
+  const nlohmann::json view = fake_slack.modal(user);
   if (view.is_null()) return "the modal is closed";
   std::string out = paint(style, "1", view.at("title").value("text", ""));
   for (const auto& block : view.at("blocks")) {

@@ -99,35 +99,35 @@ crdt::Result<void> SocketSession::perform(std::string_view text) {
 
 crdt::Result<void> SocketSession::perform_one(const StatusLine&) {
   watch([this](const TextStyle&) {
-    return plural(slack_.socket_connections(), "peer") + " connected";
+    return plural(fake_slack.socket_connections(), "peer") + " connected";
   });
   return {};
 }
 
 crdt::Result<void> SocketSession::perform_one(const HelpLine&) {
-  out_ << help() << "\n" << std::flush;
+  output << help() << "\n" << std::flush;
   return {};
 }
 
 crdt::Result<void> SocketSession::perform_one(const EmojiLine& line) {
-  const std::string user = line.user.value_or(user_);
-  const std::string before = profiles_.draw_profile(user);
-  const slack::fake::SlackUser old = slack_.profile(user_id_of(user));
-  const auto sent = chat_.send_events_of(line.peer, [&](DemoSlack::Workspace& workspace) {
+  const std::string user = line.user.value_or(current_user);
+  const std::string before = sample_profiles.draw_profile(user);
+  const slack::fake::SlackUser old = fake_slack.profile(user_id_of(user));
+  const auto sent = demo_chat.send_events_of(line.peer, [&](DemoSlack::Workspace& workspace) {
     workspace.users().set_status(read_clock().wall, old.id, line.emoji);
   });
   if (!sent) return sent.error();
   print("before  " + before);
   const auto deadline = read_clock().steady + kProfileChangeWithin;
-  while (slack_.profile(old.id).name == old.name && read_clock().steady < deadline) {
-    if (!pause_(kSocketPollEvery)) return crdt::Error("interrupted");
+  while (fake_slack.profile(old.id).name == old.name && read_clock().steady < deadline) {
+    if (!wait_for(kSocketPollEvery)) return crdt::Error("interrupted");
   }
-  watch([this, user](const TextStyle&) { return "after   " + profiles_.draw_profile(user); });
+  watch([this, user](const TextStyle&) { return "after   " + sample_profiles.draw_profile(user); });
   return {};
 }
 
 crdt::Result<void> SocketSession::perform_one(const ConnectLine& line) {
-  const std::string user = line.user.value_or(user_);
+  const std::string user = line.user.value_or(current_user);
   const std::string id = enter_channel(line).user;
   const Messages before = visible_messages(id);
   if (auto typed = perform_one(SlackLine{{line}, "/persona", "connect"}); !typed) return typed;
