@@ -10,7 +10,7 @@
 namespace node::cli {
 
 DemoPersonas::DemoPersonas(DemoCluster& cluster, DemoSlack& slack, DemoCluster::Pause pause)
-    : DemoProfiles(slack), cluster_(cluster), wait_for(std::move(pause)) {}
+    : DemoProfiles(slack), cluster_(cluster), pause_(std::move(pause)) {}
 
 void DemoPersonas::route_events() {
   std::vector<std::uint16_t> ports;
@@ -60,7 +60,7 @@ crdt::Result<void> DemoPersonas::wait_for_queue(int peer, const std::string& use
   PersonaAdmin admin(cluster_.admin(peer), kDemoTeam, user_id_of(user));
   const auto deadline = read_clock().steady + DemoCluster::kSettleWithin;
   while ((admin.queued() || fake_slack.sending_events()) && read_clock().steady < deadline) {
-    if (!wait_for(std::chrono::milliseconds(5))) return crdt::Error("interrupted");
+    if (!pause_(std::chrono::milliseconds(5))) return crdt::Error("interrupted");
     // The browser page is served during the pause.
     if (!cluster_.running(peer)) return crdt::Error(name_of(peer) + " is down");
   }

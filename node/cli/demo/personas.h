@@ -32,7 +32,7 @@ class DemoPersonas : public DemoProfiles {
   [[nodiscard]] crdt::Result<void> wait_for_queue(int peer, const std::string& user);
 
   DemoCluster& cluster_;
-  DemoCluster::Pause wait_for;
+  DemoCluster::Pause pause_;
 };
 
 }  // namespace node::cli

@@ -133,7 +133,9 @@ TEST_F(HttpServerTest, TheRefusalArrivesThoughTheClientGoesOnSending) {
   listen(options);
   RawClient client(address());
   client.send("POST /a HTTP/1.1\r\nHost: x\r\nContent-Length: 15000000\r\n\r\n");
-  EXPECT_TRUE(client.send_all(std::string(15'000'000, 'x')));
+  std::string body;
+  body.resize(15'000'000, 'x');
+  EXPECT_TRUE(client.send_all(body));
   EXPECT_THAT(client.read_answer(), StartsWith("HTTP/1.1 413 "));
 }
 

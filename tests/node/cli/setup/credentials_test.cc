@@ -31,8 +31,9 @@ TEST(Credentials, AnErrorNamesWhatWasPastedInstead) {
 TEST(Credentials, AnAcceptedValueFitsAHeaderAndAnErrorNeverQuotesIt) {
   const auto holds = [](const std::string& before, const std::string& after) {
     const std::string prefix = *rc::gen::element<std::string>("", "xoxb-", "xapp-");
+    const std::string text = prefix + before + "s3cr3t" + after;
     for (const Credential credential : node::cli::kCredentials) {
-      const auto value = parse_credential(credential, prefix + before + "s3cr3t" + after);
+      const auto value = parse_credential(credential, text);
       if (!value) {
         RC_ASSERT(value.error().message.find("s3cr3t") == std::string::npos);
         continue;
