@@ -70,7 +70,8 @@ TEST_F(PersonaOnboard, AdmitsOnlyAdminsOfTheSameWorkspace) {
   run();
   EXPECT_EQ(post_as(admin), 200);
   const std::string ticket = ticket_of("U9");
-  EXPECT_EQ(post_as(ticket), 200);
+  EXPECT_EQ(post_as(ticket), 200);  // Changes nothing, so it is not audited.
+  EXPECT_EQ(post_as(ticket, R"({"U1": {":y:": {"name": "other"}}})"), 200);
   cluster.pass(16min);
   EXPECT_EQ(post_as(ticket), 401);
   const json audited = get("/audit?action=persona.onboard").at("entries");
