@@ -1,11 +1,9 @@
-// Planted: bugs that are put in on purpose, to prove that the simulator finds such bugs.
+// Injected bugs: deliberate mistakes that test whether the simulator finds such mistakes.
 //
-// Shape    each stands in one condition, `crdt::planted(crdt::Bug::kX)`, which is a constant false:
-//          a normal build has neither code nor branch for it. With the CMake option MUSTER_PLANTED
-//          (preset `planted`) one bug is on for the whole process, chosen by name before anything
-//          else runs. Names and stories: simulation/plan/planted.h.
-// Source   bugs that other systems had, looser rules that a model broke, and what strangers put in
-//          that the simulator did not find then.
+// Each is guarded by `crdt::planted(crdt::Bug::kX)`. In a normal build that is the constant false,
+// so the bug adds no code. With the CMake option MUSTER_PLANTED (preset `planted`), one bug can be
+// enabled for the whole process before anything else runs. simulation/plan/planted.cc has their
+// names and descriptions.
 #pragma once
 
 #ifdef MUSTER_PLANTED
@@ -63,6 +61,12 @@ enum class Bug {
   kOldButtonObeyed,
   kSplitMarkStays,
   kBudgetPilesUp,
+  kTimedOutWriteForgotten,
+  kPictureNotRewritten,
+  kLateRecordsNotFolded,
+  kRestartSkipsLog,
+  kOpeningOverwritesEdits,
+  kEarlyResolutionDropped,
   // node/
   kIdPerStore,
   kEffectsBeforeCommit,

@@ -123,7 +123,7 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
   options.incidents = arguments.incidents.value_or(0);
   options.models = arguments.models.value_or(0);
   options.alerts = arguments.alerts;
-  // No injected bug needs these workloads, so those runs do not spend time on them.
+  // Most injected bugs need none of these workloads. The others name theirs in a BugScenario.
   const bool by_chance = !request.exactly && arguments.plant.empty() && !arguments.planted_table &&
                          options.alerts == 0;
   request.personas_by_chance = by_chance && !arguments.personas && options.incidents == 0;

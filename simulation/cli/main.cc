@@ -258,7 +258,7 @@ int run_seeds(const Arguments& arguments, const WorkerRequest& request) {
 
 int list_planted() {
   for (const PlantedBug& bug : planted_bugs()) {
-    std::cout << bug.name << " (" << bug.folder << "): " << bug.story;
+    std::cout << bug.name << " (" << bug.folder << "): " << bug.description;
     if (!bug.needs.empty()) std::cout << " [shows only with " << bug.needs << "]";
     std::cout << "\n";
   }

@@ -35,7 +35,7 @@ TableRow table_row(const PlantedBug& bug, CampaignOptions campaign) {
   TableRow row;
   row.bug = &bug;
   campaign.first.planted = bug.name;
-  if (bug.store == StoreKind::kLmdb) campaign.first.options.store = bug.store;
+  campaign.first.options = bug.scenario.applied_to(campaign.first.options);
   WorkerRequest failing = campaign.first;
   const auto on_report = [&](const Report& report, const Totals& totals) {
     if (!report.failure || row.failure) return;
@@ -64,7 +64,10 @@ std::string table_head() {
 std::string line_of(const TableRow& row) {
   std::string line("| ");
   line.append(row.bug->name).append(" | ").append(row.bug->folder).append(" | ");
-  const std::string seeds = std::to_string(row.seeds) + (row.seeds == 1 ? " seed" : " seeds");
+  std::string seeds = std::to_string(row.seeds) + (row.seeds == 1 ? " seed" : " seeds");
+  if (const std::string flags = row.bug->scenario.flags(); !flags.empty()) {
+    seeds += " (`" + flags + "`)";
+  }
   if (!row.failure) return line + "not in " + seeds + " | " + std::string(row.bug->needs) + " | |";
   line += seeds + " | " + row.failure->property + " | " + std::to_string(row.events_before) + ", ";
   return line + std::to_string(row.events_after) + " |";

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <string>
 
 namespace simulation {
@@ -9,163 +10,237 @@ namespace {
 
 using crdt::Bug;
 
-// "m0" to "m9" are the random models that the design was drawn from, with how often each looser
-// rule broke.
 constexpr std::array kBugs{
-    // --- crdt/ ---
+    // crdt/
     PlantedBug{Bug::kDeltaPastGap, "delta-past-gap", "crdt",
-               "a delta is applied although what it follows is missing; two states under one "
-               "vector (m0: within ten events)"},
+               "a delta is applied although its predecessor is missing, so two states share one "
+               "version vector"},
     PlantedBug{Bug::kFragmentWithoutAsker, "fragment-without-asker", "crdt",
-               "a fragment is merged where the vector it was asked with is not covered (m1: 789 of "
-               "4,000)",
-               "a fragment handed to somebody else"},
+               "a fragment is merged into a state that does not cover the vector of its request",
+               "a fragment that is delivered to the wrong peer"},
     PlantedBug{Bug::kIntervalFromAsker, "interval-from-asker", "crdt",
-               "what a fragment brought counts from the vector that was asked with, although more "
-               "has come since"},
-    PlantedBug{Bug::kAkka22648, "akka-22648", "crdt",
-               "akka #22648: a group of deltas does not take away what was put and removed within "
-               "it, so deltas merge to another map than states; also m1's forwarded fragments (31 "
-               "of 20,000)"},
+               "a fragment's interval starts at the vector of its request, although more changes "
+               "have arrived since"},
+    PlantedBug{Bug::kAkka22648,
+               "akka-22648",
+               "crdt",
+               "Akka #22648: a group of deltas does not remove what was added and removed within "
+               "it, so deltas and states merge differently",
+               "",
+               {.minutes = 10}},
     PlantedBug{Bug::kRiakDt82, "riak-dt-82", "crdt",
-               "riak_dt #82: a field on both sides of a merge is taken as present, though each "
-               "side removed what the other still held"},
+               "riak_dt #82: a field on both sides of a merge is kept, although each side removed "
+               "what the other still held"},
     PlantedBug{Bug::kRiakDt90, "riak-dt-90", "crdt",
-               "riak_dt #90: fields of one event share its name in a merge, and one of them stands "
-               "for all"},
+               "riak_dt #90: a merge identifies fields by their dot, so it confuses the fields "
+               "that one event wrote"},
     PlantedBug{Bug::kCrSqlite299, "cr-sqlite-299", "crdt",
-               "cr-sqlite #299: documents are versioned whole and merged cell by cell, the greater "
-               "cell winning, so which of two values stays depends on who came first"},
+               "cr-sqlite #299: documents are versioned as a whole but merged cell by cell, so the "
+               "result depends on the order of arrival"},
     PlantedBug{Bug::kOnlyWinnerKilled, "only-winner-killed", "crdt",
-               "a write to a register replaces the value that was shown, not its rivals: Riak's "
-               "sibling explosion"},
+               "a write to a register replaces the visible value but not its siblings, as in "
+               "Riak's sibling explosion"},
     PlantedBug{Bug::kOwnPastLeftOut, "own-past-left-out", "crdt",
-               "a compressed delta does not name its writer's own earlier event, so its interval "
-               "begins at the first"},
-    PlantedBug{Bug::kDeadLeafRevived, "dead-leaf-revived", "crdt",
-               "an interval brings back a leaf that its receiver knows as dead"},
+               "a compressed delta omits its writer's previous event, so its interval starts at "
+               "the first event"},
+    PlantedBug{Bug::kDeadLeafRevived,
+               "dead-leaf-revived",
+               "crdt",
+               "an interval restores a leaf that the receiver has deleted",
+               "",
+               {.minutes = 10}},
     PlantedBug{Bug::kTurso8129, "turso-8129", "crdt",
-               "Turso #8129: a store comes back from a backup, the others' cursors stand past its "
-               "end and stay there, so what it writes next is taken for known; a known run is not "
-               "cut to where it ended (m3)",
+               "Turso #8129: after a store is restored from a backup, other peers' cursors stay "
+               "past the end of its log and skip its next writes",
                "rollbacks"},
     PlantedBug{Bug::kUnknownRunTrusted, "unknown-run-trusted", "crdt",
-               "a cursor that names a run this store never had counts all the same (m3)"},
+               "a cursor is accepted although this store never had its replica epoch"},
     PlantedBug{Bug::kMarkSweptEarly, "mark-swept-early", "crdt",
-               "requests are forgotten after thirty seconds, and Slack retries later than that "
-               "(m6)"},
+               "idempotency markers expire after 30 seconds, before Slack's last retry"},
     PlantedBug{Bug::kCounterRewritten, "counter-rewritten", "crdt",
-               "a counter's writers share one leaf and rewrite each other's sums (m5)",
+               "the writers of a counter share one leaf and overwrite each other's sums",
                "a counter"},
     PlantedBug{Bug::kRevocationPurged, "revocation-purged", "crdt",
-               "a revocation leaves nothing behind, so a grant that never saw it wins (m4: 27 of "
-               "60,000)"},
+               "a revocation leaves no tombstone, so a concurrent grant wins"},
     PlantedBug{Bug::kNameKeepsVersion, "name-keeps-version", "crdt",
-               "a name that takes another's slot is not told to links that knew the other"},
-    // --- gossip/ ---
+               "a name that reuses a slot is not sent to links that know the previous name"},
+    // gossip/
     PlantedBug{Bug::kChitchat121, "chitchat-121", "gossip",
-               "chitchat #121: the sender's position moves with a transfer of which only a part "
-               "has come; the cursor moves while documents of the offer are still wanted"},
+               "chitchat #121: the cursor advances while documents of the offer are still missing"},
     PlantedBug{Bug::kCursorOverGap, "cursor-over-gap", "gossip",
-               "a push moves the cursor over rows before it that never came (m3)"},
+               "a push advances the cursor past earlier rows that never arrived"},
     PlantedBug{Bug::kCursorBeforeTail, "cursor-before-tail", "gossip",
-               "a scan sets the cursor before it reached the log's end; rows that moved on "
-               "meanwhile are not covered (m3)"},
+               "a scan sets the cursor before it reaches the end of the log, and misses rows that "
+               "moved meanwhile"},
     PlantedBug{Bug::kCursorOfAnotherRun, "cursor-of-another-run", "gossip",
-               "a position in one run's rows is kept for the run that follows (m3)"},
+               "a log position of one replica epoch is kept for the next epoch"},
     PlantedBug{Bug::kSourceOnTrust, "source-on-trust", "gossip",
-               "rows that came first-hand from a known third peer are taken as covered, however "
-               "far they reach"},
+               "rows that came directly from a known third peer count as covered, whatever their "
+               "position"},
     PlantedBug{Bug::kGapForgotten, "gap-forgotten", "gossip",
-               "a push that came before what it builds on is dropped, and nobody asks again"},
-    PlantedBug{Bug::kParkedVouchedFor, "parked-vouched-for", "gossip",
-               "an offer is settled, and the cursor moves, over a push that still waits"},
+               "a push that arrives out of order is dropped and never requested again"},
+    PlantedBug{
+        Bug::kParkedVouchedFor, "parked-vouched-for", "gossip",
+        "an offer completes and the cursor advances while an out-of-order push is still buffered"},
     PlantedBug{Bug::kStaleRowLeftOut, "stale-row-left-out", "gossip",
-               "a row is left out because a later one names its document, though that one came "
-               "from a peer and is not offered by name"},
+               "a row is omitted because a later row names its document, although the later row "
+               "came from a peer and is not offered by name"},
     PlantedBug{Bug::kAckBeforeDurable, "ack-before-durable", "gossip",
-               "a push is acknowledged as it arrives, whether it can be applied or not"},
-    PlantedBug{Bug::kRemovedReturns, "removed-returns", "gossip",
-               "of a node's entries the latest version counts, though an earlier one removed it: "
-               "whoever did not know of the removal brings it back"},
+               "a push is acknowledged on arrival, even if it cannot be applied"},
+    PlantedBug{Bug::kRemovedReturns,
+               "removed-returns",
+               "gossip",
+               "a node's newest roster entry overrides its removal, so a peer that missed the "
+               "removal restores the node",
+               "",
+               {.minutes = 4, .members = 3}},
     PlantedBug{Bug::kRemovedLinkKept, "removed-link-kept", "gossip",
-               "a removed node is dialled no more, but links that stand with it stay"},
+               "a removed node is no longer dialled, but its existing links stay open"},
     PlantedBug{Bug::kSharedTokenUnflagged, "shared-token-unflagged", "gossip",
-               "two keys that joined with one token on two sides of a cut both stay, and no "
-               "operator is told"},
+               "two nodes that joined with one token during a partition both stay, and no operator "
+               "is warned"},
     PlantedBug{Bug::kInvitationsForgotten, "invitations-forgotten", "gossip",
-               "a start reads no invitations, so letters are promised twice"},
+               "invitations are not loaded at startup, so a task-number suffix is reserved twice"},
     PlantedBug{Bug::kDeadPeerAwaited, "dead-peer-awaited", "gossip",
-               "nobody takes on a duty while any peer is dead: boards stand still"},
+               "no peer takes ownership while any peer is dead, so boards stop updating"},
     PlantedBug{Bug::kDrainUndone, "drain-undone", "gossip",
-               "a peer declares itself active whenever it is not, so a drain ends at once"},
+               "a peer marks itself active whenever it is not, which ends a drain at once"},
     PlantedBug{Bug::kRemovedNotTold, "removed-not-told", "gossip",
-               "a removed key is refused in the handshake: who was away is never told, and serves "
-               "on"},
-    PlantedBug{Bug::kHeldOnFaith, "held-on-faith", "gossip",
-               "whoever is linked counts as having a change that others were to have"},
-    // --- slack/ ---
-    PlantedBug{Bug::kRankFromLocalClock, "rank-from-local-clock", "slack",
-               "a write is ranked by the clock of the peer that took it, not by Slack's time (m6)"},
+               "the handshake refuses a removed key, so a node that was offline never learns of "
+               "its removal and keeps serving"},
+    PlantedBug{
+        Bug::kHeldOnFaith, "held-on-faith", "gossip",
+        "every connected peer counts toward a write concern, whether or not it has the change"},
+    // slack/
+    PlantedBug{
+        Bug::kRankFromLocalClock, "rank-from-local-clock", "slack",
+        "a write's last-writer-wins timestamp comes from the peer's clock instead of Slack's"},
     PlantedBug{Bug::kCoreMissing, "core-missing", "slack",
-               "an add during a split leaves its core leaf out: half a task (m2)"},
-    PlantedBug{Bug::kEchoShown, "echo-shown", "slack",
-               "a late retry, signed anew, beats a change that saw the original (m6: 5,885 of "
-               "40,000)"},
+               "a task that is added during a partition lacks its existence marker"},
+    PlantedBug{
+        Bug::kEchoShown, "echo-shown", "slack",
+        "a late retry with a new signature overrides a change that saw the original request"},
     PlantedBug{Bug::kLateRequestWins, "late-request-wins", "slack",
-               "a request that comes late replaces what was asked for after it (m6)"},
+               "a delayed request overwrites a newer one"},
     PlantedBug{Bug::kGuessInsteadOfAsking, "guess-instead-of-asking", "slack",
-               "of two tasks with one number the first is changed, and nobody is asked (m8)"},
+               "if two tasks have the same number, the first is changed without asking the user"},
     PlantedBug{Bug::kLetterOfNobody, "letter-of-nobody", "slack",
-               "tasks made on both sides of a split have one letter: nothing tells them apart "
-               "(m8)"},
+               "tasks that are added on both sides of a partition get the same suffix"},
     PlantedBug{Bug::kTaskIdFromPeer, "task-id-from-peer", "slack",
-               "a task's id depends on the peer that made it, so a retry makes a second one"},
+               "a task's id depends on the peer that creates it, so a retry creates a second task"},
     PlantedBug{Bug::kNamedBySignature, "named-by-signature", "slack",
-               "a request is named by its signature, so a retry that was signed anew is another"},
+               "a request is identified by its signature, so a retry with a new signature is "
+               "applied again"},
     PlantedBug{Bug::kConflictStays, "conflict-stays", "slack",
-               "who sets a contested field to the value that is shown settles nothing"},
+               "setting a field to its visible value does not resolve its conflict"},
     PlantedBug{Bug::kOldButtonObeyed, "old-button-obeyed", "slack",
-               "a button overwrites a status that was set after the board was drawn"},
+               "a button overwrites a status that was set after the board was rendered"},
     PlantedBug{Bug::kSplitMarkStays, "split-mark-stays", "slack",
-               "a board's hash leaves out that it was drawn during a split, so it goes on saying "
-               "so"},
+               "a board's hash omits the partition warning, so the warning stays after healing"},
     PlantedBug{Bug::kBudgetPilesUp, "budget-piles-up", "slack",
-               "calls that nobody made add up, and after a quiet time all go out at once"},
-    // --- node/ ---
+               "unused rate budget accumulates without limit, so calls burst after a quiet period"},
+    PlantedBug{Bug::kTimedOutWriteForgotten,
+               "timed-out-write-forgotten",
+               "slack",
+               "a profile write that times out counts as failed, so its effect passes for the "
+               "user's own change",
+               "--personas",
+               {.personas = 4}},
+    PlantedBug{Bug::kPictureNotRewritten,
+               "picture-not-rewritten",
+               "slack",
+               "a new claim on a stored picture does not write the bytes again, so a concurrent "
+               "deletion destroys the picture",
+               "--personas",
+               {.personas = 4}},
+    PlantedBug{Bug::kLateRecordsNotFolded,
+               "late-records-not-folded",
+               "slack",
+               "read models fold an incident only when its document changes, and miss events that "
+               "replicate later",
+               "--models",
+               {.incidents = 3, .models = 3}},
+    PlantedBug{Bug::kRestartSkipsLog,
+               "restart-skips-log",
+               "slack",
+               "after a restart, read models resume at the end of the log and miss the changes "
+               "since their last round",
+               "--models",
+               {.incidents = 3, .models = 3}},
+    PlantedBug{Bug::kOpeningOverwritesEdits,
+               "opening-overwrites-edits",
+               "slack",
+               "an alert opens its incident with ordinary writes, so a repeated opening on another "
+               "peer overrides people's changes",
+               "--alerts",
+               {.alerts = 3}},
+    PlantedBug{Bug::kEarlyResolutionDropped,
+               "early-resolution-dropped",
+               "slack",
+               "a resolution is acknowledged and dropped if its alert has not reached the peer yet",
+               "--alerts",
+               {.alerts = 3}},
+    // node/
     PlantedBug{Bug::kIdPerStore, "id-per-store", "node",
-               "a replica id belongs to a store and not to a process: after a rollback or a wipe "
-               "dots are minted twice (m1f: 718 of 40,000; Riak kv679)"},
+               "Riak kv679: a replica id belongs to a store instead of a process, so dots are "
+               "reused after a rollback or a wipe"},
     PlantedBug{Bug::kEffectsBeforeCommit, "effects-before-commit", "node",
-               "answers and gossip leave before the commit that made them is durable"},
-    PlantedBug{Bug::kCommitWithoutSync, "commit-without-sync", "node",
-               "the store commits without syncing: a power loss takes back what was answered",
-               "--store lmdb", StoreKind::kLmdb},
+               "replies and gossip are sent before their commit is durable"},
+    PlantedBug{Bug::kCommitWithoutSync,
+               "commit-without-sync",
+               "node",
+               "the store commits without syncing, so a power loss destroys acknowledged changes",
+               "--store lmdb",
+               {.store = StoreKind::kLmdb}},
     PlantedBug{Bug::kMemoryKept, "memory-kept", "node",
-               "after a failed commit the Replica goes on with what it remembers"},
+               "the replica keeps its in-memory state after a failed commit"},
     PlantedBug{Bug::kAnswerOfFailedCommit, "answer-of-failed-commit", "node",
-               "requests of a batch whose commit failed are answered from memory, as if it had "
-               "not"},
+               "requests are acknowledged although the commit of their batch failed"},
     PlantedBug{Bug::kReplyDoesNotWait, "reply-does-not-wait", "node",
-               "a change is answered before the other peers have it"},
+               "a change is acknowledged before the other peers have it"},
     PlantedBug{Bug::kTimelineByLocalClock, "timeline-by-local-clock", "node",
-               "a timeline record is keyed with the peer's own clock, so a retry makes a second "
-               "one"},
+               "a timeline record's key uses the peer's clock, so a retry creates a second record"},
     PlantedBug{Bug::kJournalTrimmedEarly, "journal-trimmed-early", "node",
-               "the journal is trimmed before what it holds has reached its place", "a journal"},
+               "the journal is trimmed before its changes reach the main store", "a journal"},
     PlantedBug{Bug::kRevokedGrantedAgain, "revoked-granted-again", "node",
-               "a name that was revoked can be granted once more"},
+               "a revoked name can be granted again"},
     PlantedBug{Bug::kBoardSoughtEarly, "board-sought-early", "node",
-               "where a post got no answer, the channel is read while it may still arrive",
+               "after a post times out, the channel is searched while the post may still arrive",
                "--faults slack-timeout,partition,crash"},
     PlantedBug{Bug::kMisreadBelieved, "misread-believed", "node",
-               "where nothing can be written, answers count although a read failed",
-               "--faults read-error"},
+               "a read-only peer sends replies although a read failed", "--faults read-error"},
     PlantedBug{Bug::kCanary, "canary", "node",
-               "changes are answered and not stored: whoever does not see this sees nothing"},
+               "changes are answered but not stored; every working checker must detect this"},
 };
 
 }  // namespace
+
+Options BugScenario::applied_to(Options options) const {
+  options.length = std::max<Duration>(options.length, std::chrono::minutes(minutes));
+  if (store != StoreKind::kMemory) options.store = store;
+  if (members + personas + incidents + models + alerts == 0) return options;
+  options.members = std::min(members, options.nodes);
+  options.personas = personas;
+  options.incidents = incidents;
+  options.models = models;
+  options.alerts = alerts;
+  return options;
+}
+
+std::string BugScenario::flags() const {
+  std::string text;
+  const auto add = [&](std::string_view flag, std::uint64_t value) {
+    if (value > 0) text.append(" ").append(flag).append(" ").append(std::to_string(value));
+  };
+  add("--minutes", minutes);
+  add("--members", members);
+  add("--personas", personas);
+  add("--incidents", incidents);
+  add("--models", models);
+  add("--alerts", alerts);
+  if (store == StoreKind::kLmdb) text += " --store lmdb";
+  return text.erase(0, 1);
+}
 
 std::span<const PlantedBug> planted_bugs() { return kBugs; }
 
@@ -173,8 +248,8 @@ crdt::Result<void> plant(std::string_view name) {
   const auto found = std::find_if(kBugs.begin(), kBugs.end(),
                                   [&](const PlantedBug& bug) { return bug.name == name; });
   if (found == kBugs.end() && !name.empty()) {
-    return crdt::Error("there is no planted bug called \"" + std::string(name) +
-                       "\"; --list-planted names them");
+    return crdt::Error("there is no injected bug called \"" + std::string(name) +
+                       "\"; --list-planted lists them");
   }
 #ifdef MUSTER_PLANTED
   crdt::planted_bug.reset();
@@ -182,7 +257,7 @@ crdt::Result<void> plant(std::string_view name) {
 #else
   if (!name.empty())
     return crdt::Error(
-        "this build has no planted bugs. Build one that has: ./run build planted, then "
+        "this build has no injected bugs. Run ./run build planted, then use "
         "build/planted/muster-sim");
 #endif
   return {};

@@ -1,10 +1,9 @@
-// Planted: the bugs of crdt/base/planted.h by name, each with its story, and the one that is on.
-//
-// Shape    one row a bug. `folder` is where it lies.
-// Errors   a name that no bug has, and a build without planted bugs.
+// The names and descriptions of the injected bugs in crdt/base/planted.h.
 #pragma once
 
+#include <cstdint>
 #include <span>
+#include <string>
 #include <string_view>
 
 #include "crdt/base/planted.h"
@@ -13,18 +12,35 @@
 
 namespace simulation {
 
+// The options with which --planted-table looks for a bug. Zero means that any value will do.
+struct BugScenario {
+  std::uint64_t minutes = 0;  // The shortest run.
+  std::uint64_t members = 0;
+  std::uint64_t personas = 0;
+  std::uint64_t incidents = 0;
+  std::uint64_t models = 0;
+  std::uint64_t alerts = 0;
+  StoreKind store = StoreKind::kMemory;
+
+  // A scenario that has a workload replaces the workloads of `options`.
+  [[nodiscard]] Options applied_to(Options options) const;
+  // Returns the same as command-line flags, or "" for the default scenario.
+  [[nodiscard]] std::string flags() const;
+};
+
 struct PlantedBug {
   crdt::Bug bug;
-  std::string_view name;        // On the command line.
-  std::string_view folder;      // "crdt", "gossip", "slack" or "node".
-  std::string_view story;       // What goes wrong, and who was bitten by it.
-  std::string_view needs = "";  // What no default run has, and without which it never shows.
-  StoreKind store = StoreKind::kMemory;  // Where it can show.
+  std::string_view name;    // For --plant.
+  std::string_view folder;  // "crdt", "gossip", "slack" or "node".
+  std::string_view description;
+  std::string_view needs = "";  // A condition without which the bug has no effect.
+  BugScenario scenario{};
 };
 
 [[nodiscard]] std::span<const PlantedBug> planted_bugs();
 
-// Switches the bug called `name` on for the whole process, and any other off. An empty name: none.
+// Enables the bug `name` for the whole process and disables any other. An empty name disables all.
+// Fails if the name is unknown or the build has no injected bugs.
 [[nodiscard]] crdt::Result<void> plant(std::string_view name);
 
 }  // namespace simulation

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crdt/base/planted.h"
 #include "slack/feature/packed.h"
 #include "slack/incident/alerts/episodes.h"
 #include "slack/incident/change/apply.h"
@@ -33,7 +34,7 @@ void write_opening(Draft& draft, const Opening& opening, bool has_playbook) {
   if (has_playbook) run_playbook(draft, {rule.playbook});
   request_channel(draft, rule.is_private,
                   {rule.workspace == kDefaultWorkspace ? "" : rule.workspace});
-  lower_initial_ranks(draft);
+  if (!crdt::planted(crdt::Bug::kOpeningOverwritesEdits)) lower_initial_ranks(draft);
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crdt/base/planted.h"
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
 
@@ -20,7 +21,7 @@ void drop_oldest_unmatched(crdt::Edit& edit, std::size_t kept) {
 
 bool keep_unmatched(FeatureContext& context, const std::string& group,
                     const std::vector<Ending>& endings) {
-  if (endings.empty()) return true;
+  if (endings.empty() || crdt::planted(crdt::Bug::kEarlyResolutionDropped)) return true;
   const std::string prefix = group.substr(kGroupKeyPrefix.size()) + '/';
   return context.update(std::string(kUnmatchedKey), context.slack_time(), [&](crdt::Edit& edit) {
     std::map<std::string, crdt::WallTime> added;

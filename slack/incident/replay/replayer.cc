@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "crdt/base/planted.h"
 #include "slack/feature/packed.h"
 #include "slack/feature/timeline_key.h"
 
@@ -41,6 +42,7 @@ Replayer::Replayer(FeatureContext& context) : context_(context) {
   const auto stored = context.local_rows().get(kStateRow);
   // Without a state there are no builds, and the back-fill covers all earlier changes.
   state_ = stored && *stored ? ReplayState::decode(**stored) : ReplayState{context.log_head()};
+  if (crdt::planted(crdt::Bug::kRestartSkipsLog)) state_.log_row = context.log_head();
   counted_ = state_.back_filled;
 }
 
@@ -170,6 +172,7 @@ crdt::Result<Work> Replayer::queue_changed() {
   const auto read = context_.scan_log(state_.log_row, [&](std::uint64_t seq, const auto& row) {
     if (seq > round_->target) return false;
     for (const auto* keys : {&row.documents, &row.records}) {
+      if (crdt::planted(crdt::Bug::kLateRecordsNotFolded) && keys == &row.records) continue;
       for (const std::string& key : *keys) {
         const std::string_view name = incident_named_by(key);
         if (!name.empty() && !incidents.contains(name)) incidents.emplace(name);

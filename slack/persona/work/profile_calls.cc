@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/planted.h"
 #include "slack/persona/model/profile.h"
 #include "slack/text/json_reader.h"
 
@@ -14,7 +15,9 @@ constexpr std::size_t kErrorBytesMax = 100;  // Slack's codes are shorter.
 
 void record_write_result(User& user, const std::string& key, const ApiOutcome& outcome) {
   const auto found = user.history.writes.find(key);
-  if (found == user.history.writes.end() || outcome.verdict == ApiVerdict::kUnknown) return;
+  const bool may_have_happened =
+      outcome.verdict == ApiVerdict::kUnknown && !crdt::planted(crdt::Bug::kTimedOutWriteForgotten);
+  if (found == user.history.writes.end() || may_have_happened) return;
   if (outcome.verdict != ApiVerdict::kDone) {
     user.history.writes.erase(found);
     return;

@@ -17,7 +17,7 @@ TEST(PlantedTable, NamesEachBugOnceAndTellsWhatItDoes) {
   std::set<std::string_view> names;
   for (const PlantedBug& bug : planted_bugs()) {
     EXPECT_TRUE(names.insert(bug.name).second) << bug.name;
-    EXPECT_FALSE(bug.story.empty()) << bug.name;
+    EXPECT_FALSE(bug.description.empty()) << bug.name;
   }
 }
 
@@ -51,7 +51,7 @@ TEST_P(QuickBug, IsFoundWithinTenSeeds) {
     options.seed = seed;
     options.length = 2min;
     options.faults = *parse_faults("default");
-    options.store = bug->store;
+    options = bug->scenario.applied_to(options);
     found = run(draw_plan(draw_options(options, false)), {}).failure.has_value();
   }
   EXPECT_TRUE(found) << "muster-sim --plant " << GetParam() << " --minutes 2 --seeds 1000";
