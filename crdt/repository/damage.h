@@ -1,14 +1,14 @@
-// Damage: what is known of a document whose stored rows were found damaged, until it is put right.
+// The repair state of corrupt documents and records.
 //
-// Shape    found    no answer is given from the document; peers are asked for all of it, and what
-//                   they hold is gathered.
-//          healed   it is answered from again. Cursors claim more than was fetched where a peer has
-//                   not been asked since, so each is asked once more before the note is dropped.
-//          Kept in the store, without what was gathered: it must outlive the process that found it.
-// Size     one for each damaged document; `gathered` is the document as peers hold it.
+// A corrupt document is unreadable while its copies are gathered from the peers. After the repair,
+// this store's cursors may claim changes that it skipped in the meantime. The state is therefore
+// kept, also across restarts, until every peer has been asked.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <set>
+#include <string>
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/result.h"
@@ -19,15 +19,26 @@
 namespace crdt {
 
 struct Damage {
-  ReplicaId found_in;        // The run that found it.
-  bool header_lost = false;  // Its vector cannot be read: `known` is only part of it.
-  bool healed = false;       //
-  VersionVector known;       // What it covered.
-  std::set<Bytes> asked;     // Peers that have said all they hold of it.
-  Document gathered;         // Of what they hold; empty once healed. Not stored.
+  ReplicaId found_in;        // The epoch that detected the corruption.
+  bool header_lost = false;  // The version vector is unreadable, so `known` is incomplete.
+  bool healed = false;       // The document has been repaired and is readable.
+  VersionVector known;       // The dots that the document is known to have covered.
+  std::set<Bytes> asked;     // The peers that have sent their whole copy, or have none.
+  Document gathered;         // The merge of the peers' copies. Not stored; empty after the repair.
 };
 
 [[nodiscard]] Bytes encode(const Damage& damage);
 [[nodiscard]] Result<Damage> decode_damage(BytesView bytes);
+
+using CorruptDocuments = std::map<std::string, Damage>;
+// For each record key, the peers that have no intact copy either.
+using CorruptRecords = std::map<Bytes, std::set<Bytes>>;
+
+// Totals since the repository was created.
+struct CorruptionCounts {
+  std::uint64_t found = 0;   // Corrupt documents, records and log rows that were detected.
+  std::uint64_t healed = 0;  // Documents, records and log rows that were repaired.
+  std::uint64_t lost = 0;    // Documents and records of which no peer had a complete copy.
+};
 
 }  // namespace crdt

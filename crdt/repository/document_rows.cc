@@ -1,6 +1,12 @@
 #include "crdt/repository/document_rows.h"
 
+#include <algorithm>
+#include <iterator>
+#include <string_view>
+#include <utility>
+
 #include "crdt/base/byte_io.h"
+#include "crdt/base/checksum.h"
 #include "crdt/codec/codec.h"
 #include "crdt/document/handled_mark.h"
 #include "crdt/repository/keyspace.h"
@@ -8,7 +14,12 @@
 namespace crdt {
 namespace {
 
-constexpr std::size_t kUsualHeaderBytes = 128;  // Of a handful of replicas.
+constexpr std::size_t kUsualHeaderBytes = 128;  // Enough for seven replica ids.
+
+Result<DocumentHeader> open_header(BytesView sealed) {
+  const Result<BytesView> value = open_value(sealed);
+  return value ? decode_header(*value) : value.error();
+}
 
 }  // namespace
 
@@ -44,6 +55,198 @@ Result<std::vector<Leaf>> leaves_of_row(BytesView row, BytesView value) {
   const Result<HandledMark> mark = decode_mark(value);
   if (!mark) return mark.error();
   return std::vector<Leaf>{unpack(*mark)};
+}
+
+Result<LoadedDocument> read_document(Transaction& txn, const std::string& key) {
+  DocumentHeader header;
+  std::vector<Leaf> leaves;
+  std::vector<HandledMark> marks;
+  std::optional<Error> error;
+  const Bytes header_row = keyspace::document_header(key);
+  const Bytes begin = keyspace::document_begin(key);
+  txn.scan(begin, keyspace::document_end(key), [&](BytesView row, BytesView sealed) {
+    const Result<BytesView> value = open_value(sealed);
+    if (!value) {
+      error = value.error();
+    } else if (row == header_row) {
+      Result<DocumentHeader> stored = decode_header(*value);
+      if (!stored) error = stored.error();
+      if (stored) header = std::move(*stored);
+    } else if (keyspace::is_mark(row)) {
+      const Result<HandledMark> mark = decode_mark(*value);
+      if (!mark) error = mark.error();
+      if (mark) marks.push_back(*mark);
+    } else {
+      Result<std::vector<Leaf>> group = decode_leaves(*value);
+      if (!group) error = group.error();
+      if (group) std::move(group->begin(), group->end(), std::back_inserter(leaves));
+    }
+    return !error;
+  });
+  if (error) return *error;
+  const auto covered = [&](const auto& one) { return header.context.covers(one.dot); };
+  if (!std::all_of(leaves.begin(), leaves.end(), covered) ||
+      !std::all_of(marks.begin(), marks.end(), covered)) {
+    return Error("a leaf is not covered by the version vector");
+  }
+  return LoadedDocument{Document(std::move(header.context), std::move(leaves), marks), header.seq};
+}
+
+Result<DocumentHeader> read_document_header(Transaction& txn, const std::string& key) {
+  const auto sealed = txn.get(keyspace::document_header(key));
+  return sealed ? open_header(*sealed) : DocumentHeader{};
+}
+
+Result<std::uint64_t> read_document_seq(Transaction& txn, const std::string& key) {
+  const auto sealed = txn.get(keyspace::document_header(key));
+  if (!sealed) return std::uint64_t{0};
+  const Result<BytesView> value = open_value(*sealed);
+  if (!value) return value.error();
+  return ByteReader(*value).number();
+}
+
+DocumentRemains read_document_remains(Transaction& txn, const std::string& key) {
+  DocumentRemains remains;
+  remains.header_lost = true;
+  const Bytes header_row = keyspace::document_header(key);
+  const Bytes begin = keyspace::document_begin(key);
+  txn.scan(begin, keyspace::document_end(key), [&](BytesView row, BytesView sealed) {
+    if (row == header_row) {
+      const Result<DocumentHeader> header = open_header(sealed);
+      remains.header_lost = !header;
+      if (header) remains.known.join(header->context);
+      return true;
+    }
+    const Result<BytesView> value = open_value(sealed);
+    Result<std::vector<Leaf>> group = value ? leaves_of_row(row, *value) : value.error();
+    if (!group) remains.lost_groups.emplace_back(keyspace::group_of_row(row));
+    if (group) std::move(group->begin(), group->end(), std::back_inserter(remains.intact));
+    return true;
+  });
+  for (const Leaf& leaf : remains.intact) {
+    if (remains.known.covers(leaf.dot)) continue;
+    remains.header_lost = true;
+    remains.known.advance(leaf.dot.replica, leaf.dot.counter);
+  }
+  return remains;
+}
+
+void write_document(Transaction& txn, const std::string& key, const Document& document,
+                    std::uint64_t seq, const Touched& touched) {
+  txn.put(keyspace::document_header(key),
+          seal_value(encode(DocumentHeader{seq, document.context()})));
+  for (const std::string& name : touched.groups) {
+    const auto group = document.groups().find(name);
+    const Bytes row = keyspace::document_group(key, name);
+    if (group == document.groups().end()) {
+      txn.erase(row);
+    } else {
+      txn.put(row, seal_value(encode_leaves(group->second)));
+    }
+  }
+  for (const Dot& dot : touched.marks) {
+    const Bytes row = keyspace::document_mark(key, dot);
+    if (const HandledMark* mark = document.mark(dot)) {
+      txn.put(row, seal_value(encode(*mark)));
+    } else {
+      txn.erase(row);
+    }
+  }
+}
+
+void replace_document(Transaction& txn, const std::string& key, const Document& document,
+                      std::uint64_t seq) {
+  std::vector<Bytes> rows;
+  txn.scan(keyspace::document_begin(key), keyspace::document_end(key),
+           [&](BytesView row, BytesView) {
+             rows.emplace_back(row);
+             return true;
+           });
+  for (const Bytes& row : rows) txn.erase(row);
+  if (document.empty()) return;
+  Touched all;
+  for (const auto& [name, leaves] : document.groups()) all.groups.push_back(name);
+  for (const HandledMark& mark : document.marks()) all.marks.push_back(mark.dot);
+  write_document(txn, key, document, seq, all);
+}
+
+Result<std::optional<Bytes>> export_document(Transaction& txn, const std::string& key) {
+  const Bytes header_row = keyspace::document_header(key);
+  std::optional<Bytes> header;
+  ByteWriter rows;
+  std::optional<Error> error;
+  const Bytes begin = keyspace::document_begin(key);
+  txn.scan(begin, keyspace::document_end(key), [&](BytesView row, BytesView sealed) {
+    const Result<BytesView> value = open_value(sealed);
+    if (!value) {
+      error = value.error();
+    } else if (row == header_row) {
+      header = Bytes(*value);
+    } else {
+      rows.short_run(row.substr(1 + key.size())).short_run(*value);
+    }
+    return !error;
+  });
+  if (error) return *error;
+  const Bytes others = rows.take();
+  if (!header && !others.empty()) return Error("the document header is missing");
+  if (!header) return std::optional<Bytes>();
+  return std::optional(ByteWriter()
+                           .reserve(header->size() + others.size() + sizeof(std::uint64_t))
+                           .short_run(*header)
+                           .octets(others)
+                           .take());
+}
+
+bool import_document(Transaction& txn, const std::string& key, const StoredDocument& stored,
+                     std::uint64_t seq) {
+  const Bytes header_row = keyspace::document_header(key);
+  if (txn.get(header_row)) return false;
+  txn.fill(header_row, seal_value(encode(DocumentHeader{seq, stored.context()})));
+  Bytes name;  // Both buffers are reused for all rows.
+  Bytes value;
+  for (const StoredDocument::Row& row : stored.rows()) {
+    name.assign(header_row, 0, 1 + key.size()).append(row.name);
+    value = row.value;
+    append_checksum(value, 0);
+    txn.fill(name, value);
+  }
+  return true;
+}
+
+std::optional<std::string> first_document_key(Transaction& txn, BytesView from) {
+  std::optional<std::string> key;
+  txn.scan(from, keyspace::documents_end(), [&](BytesView row, BytesView) {
+    key = std::string(keyspace::document_of(row));
+    return false;
+  });
+  return key;
+}
+
+std::optional<DocumentExtent> first_document_extent(Transaction& txn, BytesView from) {
+  std::optional<DocumentExtent> extent;
+  txn.scan(from, keyspace::documents_end(), [&](BytesView row, BytesView) {
+    const std::string_view key = keyspace::document_of(row);
+    if (!extent) extent = DocumentExtent{std::string(key), 0};
+    if (extent->key != key) return false;
+    ++extent->rows;
+    return true;
+  });
+  return extent;
+}
+
+std::optional<KeyedHeader> first_document_header(Transaction& txn, BytesView from,
+                                                 BytesView until) {
+  std::string key;
+  Bytes sealed;
+  txn.scan(from, until, [&](BytesView row, BytesView value) {
+    key = std::string(keyspace::document_of(row));
+    if (row == keyspace::document_header(key)) sealed = Bytes(value);  // Saves a lookup.
+    return false;
+  });
+  if (key.empty()) return std::nullopt;
+  if (sealed.empty()) sealed = Bytes(txn.get(keyspace::document_header(key)).value_or(""));
+  return KeyedHeader{std::move(key), open_header(sealed)};
 }
 
 }  // namespace crdt

@@ -31,7 +31,7 @@ struct Cursor {
 struct StoreDigest {
   std::uint64_t documents = 0;
   std::uint64_t records = 0;
-  std::uint64_t hash = 0;  // Sum, modulo 2^64, of Repository::digest_of() each of them.
+  std::uint64_t hash = 0;  // Sum, modulo 2^64, of their hashes (store_digest.h).
 
   bool operator==(const StoreDigest&) const = default;
 };

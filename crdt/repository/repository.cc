@@ -4,46 +4,36 @@
 #include <tuple>
 #include <utility>
 
-#include "crdt/base/byte_io.h"
 #include "crdt/base/check.h"
 #include "crdt/base/checksum.h"
-#include "crdt/base/hash64.h"
-#include "crdt/base/planted.h"
-#include "crdt/codec/codec.h"
-#include "crdt/repository/document_rows.h"
+#include "crdt/document/fork.h"
+#include "crdt/repository/components/change_log.h"
+#include "crdt/repository/components/corruption_tracker.h"
+#include "crdt/repository/components/cursors.h"
+#include "crdt/repository/components/digest_tracker.h"
+#include "crdt/repository/components/document_store.h"
+#include "crdt/repository/components/epoch_table.h"
+#include "crdt/repository/components/record_expiry.h"
+#include "crdt/repository/components/record_store.h"
+#include "crdt/repository/components/repairer.h"
+#include "crdt/repository/components/scrubber.h"
 #include "crdt/repository/keyspace.h"
 
 namespace crdt {
 namespace {
 
-// In leaves. A packed mark takes a third of what a leaf takes with its strings; an empty document
-// counts, too, so that asking for many has a bound.
-std::size_t cached_size(const Document& document) {
-  const std::size_t marks = document.marks().size();
-  // Large values, such as the chunks of a picture, count as several leaves.
-  constexpr std::size_t kUsualLeafBytes = 512;
-  const std::size_t entries = document.leaf_count() + document.context().entries().size();
-  const std::size_t excess = std::max(document.octets() / kUsualLeafBytes, entries) - entries;
-  return 1 + document.leaf_count() - marks + marks / 3 + excess;
-}
-
-// Of the documents that are read into a full cache, one in so many goes behind all others, and the
-// rest is evicted next unless it is asked for again. Where more documents are in use by turns than
-// fit, most of the cache stays useful; with the least recently used one evicted first, none of it
-// would. Source: bimodal insertion of Qureshi, Jaleel, Patt, Steely, Emer: "Adaptive Insertion
-// Policies for High Performance Caching", ISCA 2007; drawn by what is at hand and moves.
-constexpr std::uint64_t kStaysOneIn = 32;
-
-bool stays(const std::string& key, std::uint64_t head) {
-  return (hash64(key) + head) % kStaysOneIn == 0;
-}
-
-// What offers reach back: a second of a busy cluster. Rows of commands name two or three things.
-constexpr std::size_t kTailRowsMax = 256;
-constexpr std::size_t kTailNamesMax = 16;
-
 bool has_gap(const Document& document, const Delta& delta) {
   return !document.context().covers(delta.advance) && !document.follows(delta);
+}
+
+// A delta that does not grow the document is accepted at any size.
+bool exceeds_size_limit(const Document& document, const Delta& delta, ReplicaId self) {
+  const bool own = delta.advance.of(self) > document.context().of(self);
+  const std::size_t limit = own ? Repository::kOwnOctetsMax : Document::kOctetsMax;
+  if (document.octets() + Document::octets_of(delta) <= limit) return false;
+  Document after = document;  // The estimate above ignores removed and duplicate leaves.
+  after.apply(delta);
+  return after.octets() > limit && after.octets() > document.octets();
 }
 
 }  // namespace
@@ -55,366 +45,68 @@ bool minted_by(const Change& change, ReplicaId run) {
   });
 }
 
+Repository::Repository(OnInsert on_insert, OriginOf origin_of)
+    : corruption_(std::make_unique<CorruptionTracker>()),
+      digest_(std::make_unique<DigestTracker>()),
+      expiry_(std::make_unique<RecordExpiry>(std::move(origin_of))),
+      epochs_(std::make_unique<EpochTable>()),
+      log_(std::make_unique<ChangeLog>(*corruption_)),
+      documents_(std::make_unique<DocumentStore>(*corruption_, *digest_, kCachedLeavesMax)),
+      records_(
+          std::make_unique<RecordStore>(*corruption_, *digest_, *expiry_, std::move(on_insert))),
+      repairer_(std::make_unique<Repairer>(*corruption_, *digest_, *expiry_, *log_, *epochs_)),
+      scrubber_(std::make_unique<Scrubber>(*corruption_, *digest_, *expiry_, *log_, *documents_)) {}
+
+Repository::~Repository() = default;
+
 Result<void> Repository::open() {
-  head_ = 0;
-  tail_.clear();
-  digest_ = {};
   catching_up_.clear();
   if (const auto sealed = txn_->get(keyspace::catching_up())) {
     const Result<BytesView> why = open_value(*sealed);
     catching_up_ = why ? std::string(*why) : "the stored catch-up state is damaged";
   }
-  digest_sound_ = !txn_->get(keyspace::uncounted());
-  const std::string horizon(kHorizonKey);
-  std::uint64_t touched = 0;
-  // Where it is damaged: what was erased may come again, until it is healed and that goes anew.
-  if (const auto document = read_rows(horizon, touched)) horizon_.join(Horizon(*document));
-  walk_due_ = walk_due_ || !digest_sound_;
-  const std::optional<Bytes> last = txn_->last_key(keyspace::log(0), keyspace::log_end());
-  if (last) head_ = from_big_endian(keyspace::tail_of(*last));
-  // The digest of a damaged row is lost: an earlier one serves until a walk has counted it anew.
-  for (std::uint64_t seq = head_; seq > 0; --seq) {
-    const Result<LogRow> row = log_row(seq);
-    if (!row) continue;
-    digest_ = row->digest;
-    break;
-  }
-  if (!lost_rows_.empty()) return Error("the newest row of the replication log is damaged");
-  return {};
+  digest_->open(*txn_);
+  expiry_->open(*txn_);
+  digest_->restore(log_->open(*txn_));
+  if (corruption_->log_rows().empty()) return {};
+  return Error("the newest row of the replication log is damaged");
 }
+
+// --- Epochs ---
 
 void Repository::begin_run(ReplicaId self) {
-  CHECK(self != ReplicaId{});
-  run_ = self;
-  // A run that wrote nothing stays listed: peers' cursors may name it. Several runs can begin at
-  // one row, so they are numbered.
-  const auto last = txn_->last_key(keyspace::runs(), keyspace::runs_end());
-  const std::uint64_t ordinal = last ? ByteReader(keyspace::tail_of(*last)).number() + 1 : 1;
-  txn_->put(keyspace::run(ordinal, take_disowned() ? 1 : head_ + 1, self.value), {});
-  load_damages();
+  epochs_->begin(*txn_, self, head());
+  corruption_->begin_epoch(*txn_, self);
 }
 
-Result<Document> Repository::read(const std::string& key, std::uint64_t& seq) {
-  Result<Document> document = read_rows(key, seq);
-  if (!document) return damaged_document(key);
-  return document;
-}
+ReplicaId Repository::run() const { return epochs_->current(); }
+bool Repository::wants_new_run() const { return epochs_->new_requested(); }
+void Repository::want_new_run() { epochs_->request_new(); }
+void Repository::disown_run(BytesView witness) { EpochTable::disown(*txn_, witness); }
+const Bytes& Repository::witness() const { return epochs_->witness(); }
 
-Result<Document> Repository::read_rows(const std::string& key, std::uint64_t& seq) {
-  seq = 0;
-  VersionVector context;
-  std::vector<Leaf> leaves;
-  std::vector<HandledMark> marks;
-  std::optional<Error> error;
-  const Bytes header = keyspace::document_header(key);
-  const Bytes begin = keyspace::document_begin(key);
-  txn_->scan(begin, keyspace::document_end(key), [&](BytesView row, BytesView sealed) {
-    const Result<BytesView> value = open_value(sealed);
-    if (!value) {
-      error = value.error();
-      return false;
+void Repository::ascribe(const std::map<std::string, std::uint64_t>& behind, std::uint64_t since,
+                         ReplicaId anew) {
+  scrubber_->restart();  // Renamed records can cross its position.
+  // The key of an epoch's own record has the replica id after its first byte.
+  const Bytes id = big_endian(run().value);
+  std::vector<Bytes> own_records;
+  std::ignore = scan_log(since - 1, [&](std::uint64_t, const LogRow& row) {
+    for (const Bytes& key : row.records) {
+      if (key.size() > id.size() && key.compare(1, id.size(), id) == 0) own_records.push_back(key);
     }
-    if (row == header) {
-      Result<DocumentHeader> stored = decode_header(*value);
-      if (!stored) error = stored.error();
-      if (stored) seq = stored->seq;
-      if (stored) context = std::move(stored->context);
-    } else if (keyspace::is_mark(row)) {
-      const Result<HandledMark> mark = decode_mark(*value);
-      if (!mark) error = mark.error();
-      if (mark) marks.push_back(*mark);
-    } else {
-      Result<std::vector<Leaf>> group = decode_leaves(*value);
-      if (!group) error = group.error();
-      if (group) std::move(group->begin(), group->end(), std::back_inserter(leaves));
-    }
-    return !error;
+    return true;
   });
-  if (error) return *error;
-  const auto covered = [&](const auto& one) { return context.covers(one.dot); };
-  if (!std::all_of(leaves.begin(), leaves.end(), covered) ||
-      !std::all_of(marks.begin(), marks.end(), covered)) {
-    return Error("a leaf is not covered by the version vector");
+  for (const auto& [key, counter] : behind) {
+    const Result<CachedDocument*> entry = documents_->load(*txn_, key, head());
+    if (!entry || (*entry)->document.context().of(run()) <= counter) continue;
+    Document moved = ascribed((*entry)->document, run(), counter, anew);
+    documents_->replace(*txn_, key, **entry, std::move(moved), head() + 1);
+    append(LogRow{{}, {key}, {}, {}, {}});
   }
-  return Document(std::move(context), std::move(leaves), marks);
-}
-
-Repository::Cached* Repository::find(const std::string& key) {
-  if (recent_ == cache_.end() || recent_->first != key) recent_ = cache_.find(key);
-  return recent_ == cache_.end() ? nullptr : &recent_->second;
-}
-
-Result<Repository::Cached*> Repository::load(const std::string& key) {
-  CHECK(keyspace::valid_document_key(key));
-  const bool again = recent_ != cache_.end() && recent_->first == key;  // The same request asks.
-  if (Cached* cached = find(key)) {
-    if (!again) ages_.splice(ages_.end(), ages_, cached->age);
-    return cached;
-  }
-  if (const auto known = damages_.find(key); known != damages_.end() && !known->second.healed) {
-    return damaged_document(key);
-  }
-  std::uint64_t seq = 0;
-  Result<Document> document = read(key, seq);
-  if (!document) return document.error();
-  const bool kept = cached_leaves_ <= kCachedLeavesMax || stays(key, head_);
-  evict();
-  recent_ = cache_.try_emplace(key).first;
-  Cached& cached = recent_->second;
-  cached.document = std::move(*document);
-  cached.seq = seq;
-  cached.age = ages_.insert(kept ? ages_.end() : ages_.begin(), key);
-  cached_leaves_ += cached_size(cached.document);
-  return &cached;
-}
-
-// Before a document is loaded: what the caller holds stays valid until its next call.
-void Repository::evict() {
-  recent_ = cache_.end();
-  while (cached_leaves_ > kCachedLeavesMax && !ages_.empty()) {
-    drop(cache_.find(ages_.front()));
-  }
-}
-
-void Repository::drop(std::map<std::string, Cached>::iterator cached) {
-  CHECK(cached != cache_.end());
-  if (recent_ == cached) recent_ = cache_.end();
-  cached_leaves_ -= cached_size(cached->second.document);
-  ages_.erase(cached->second.age);
-  cache_.erase(cached);
-}
-
-Result<const Document*> Repository::document(const std::string& key) {
-  const Result<Cached*> cached = load(key);
-  if (!cached) return cached.error();
-  return &(*cached)->document;
-}
-
-Result<Document> Repository::copy_of(const std::string& key) {
-  if (const Cached* cached = find(key)) return cached->document;
-  if (const auto known = damages_.find(key); known != damages_.end() && !known->second.healed) {
-    return damaged_document(key);
-  }
-  std::uint64_t seq = 0;
-  return read(key, seq);
-}
-
-Result<Fragment> Repository::fragment(const std::string& key, const VersionVector& asker) {
-  if (const Cached* cached = find(key)) return cached->document.fragment(asker);
-  const Result<Document> document = copy_of(key);
-  if (!document) return document.error();
-  return document->fragment(asker);
-}
-
-Result<VersionVector> Repository::context(const std::string& key) {
-  if (const Cached* cached = find(key)) return cached->document.context();
-  if (const auto known = damages_.find(key); known != damages_.end() && !known->second.healed) {
-    return damaged_document(key);
-  }
-  const auto sealed = txn_->get(keyspace::document_header(key));
-  if (!sealed) return VersionVector{};
-  const Result<BytesView> value = open_value(*sealed);
-  if (!value) return damaged_document(key);
-  Result<DocumentHeader> header = decode_header(*value);
-  if (!header) return damaged_document(key);
-  return std::move(header->context);
-}
-
-VersionVector Repository::previous_context(const std::string& key) {
-  const Cached* cached = find(key);
-  return cached == nullptr ? VersionVector{} : cached->previous;
-}
-
-// `row`: any row of the document, or the record's.
-void Repository::account(BytesView row, std::optional<std::uint64_t> before, std::uint64_t after) {
-  const bool document = row.starts_with(keyspace::documents());
-  const std::size_t part = part_of(document ? keyspace::document_of(row) : keyspace::tail_of(row));
-  const auto change = [&](StoreDigest& digest, Parts& parts) {
-    if (!before) ++(document ? digest.documents : digest.records);
-    digest.hash += after - before.value_or(0);
-    parts.at(part) += after - before.value_or(0);
-  };
-  change(digest_, parts_);
-  if (walk_ && row < walk_->next) change(walk_->sum, walk_->parts);
-}
-
-void Repository::store(const std::string& key, const Cached& cached, const Touched& touched) {
-  const Document& document = cached.document;
-  txn_->put(keyspace::document_header(key),
-            seal_value(encode(DocumentHeader{cached.seq, document.context()})));
-  for (const std::string& name : touched.groups) {
-    const auto group = document.groups().find(name);
-    const Bytes row = keyspace::document_group(key, name);
-    if (group == document.groups().end()) {
-      txn_->erase(row);
-    } else {
-      txn_->put(row, seal_value(encode_leaves(group->second)));
-    }
-  }
-  for (const Dot& dot : touched.marks) {
-    const Bytes row = keyspace::document_mark(key, dot);
-    if (const HandledMark* mark = document.mark(dot)) {
-      txn_->put(row, seal_value(encode(*mark)));
-    } else {
-      txn_->erase(row);
-    }
-  }
-}
-
-bool Repository::insert(const Record& record) {
-  if (hidden(record.key, record.value)) return false;
-  const Bytes row = keyspace::record(record.key);
-  const auto sealed = txn_->get(row);
-  const bool known = sealed.has_value();
-  std::optional<std::uint64_t> before;
-  if (known) {
-    const Result<BytesView> held = open_value(*sealed);
-    if (held && *held >= record.value) return false;
-    if (held) before = digest_of(record.key, *held);
-    if (!held) {
-      replace_damaged(record);
-      return true;
-    }
-  }
-  ByteWriter value;
-  value.reserve(record.value.size() + kChecksumBytes).octets(record.value);
-  txn_->put(row, seal_value(value.take()));
-  account(row, before, digest_of(record.key, record.value));
-  if (counted_) note_age(record.key, record.value, oldest_);
-  if (walk_) note_age(record.key, record.value, walk_->oldest);
-  // A greater value under a known key is no new fact: folds count each record once.
-  if (on_insert_ && !known) on_insert_(record);
-  return true;
-}
-
-std::uint64_t Repository::append(LogRow row) {
-  row.digest = digest_;
-  txn_->put(keyspace::log(++head_), seal_value(encode(row)));
-  keep_in_tail(std::move(row));
-  return head_;
-}
-
-void Repository::keep_in_tail(LogRow row) {
-  // A longer one is as cheap to read again as to keep.
-  if (row.documents.size() + row.records.size() > kTailNamesMax) return tail_.clear();
-  if (tail_.size() == kTailRowsMax) tail_.pop_front();
-  tail_.push_back(std::move(row));
-}
-
-// What makes it smaller is welcome, however large it is.
-bool Repository::too_large(const Document& document, const Delta& delta) const {
-  const bool own = delta.advance.of(run_) > document.context().of(run_);
-  const std::size_t most = own ? kOwnOctetsMax : Document::kOctetsMax;
-  if (document.octets() + Document::octets_of(delta) <= most) return false;
-  Document after = document;  // Rare: what it kills, and what is there already, takes no room.
-  after.apply(delta);
-  return after.octets() > most && after.octets() > document.octets();
-}
-
-Result<Repository::Outcome> Repository::apply(const Change& change, Cursor source) {
-  for (const DocumentDelta& part : change.deltas) {
-    const Result<Cached*> cached = load(part.key);
-    if (!cached) return cached.error();
-    const Document& document = (*cached)->document;
-    if (has_gap(document, part.delta)) return Outcome{Applied::kGap, 0};
-    if (too_large(document, part.delta)) return Outcome{Applied::kTooLarge, 0};
-  }
-  LogRow row{source, {}, {}, {}};
-  const bool own = source == Cursor{} && !change.deltas.empty() && minted_by(change, run_);
-  if (own) row.source = {run_, 0};
-  row.documents.reserve(change.deltas.size());
-  row.records.reserve(change.records.size());
-  for (const DocumentDelta& part : change.deltas) {
-    const Result<Cached*> loaded = load(part.key);
-    if (!loaded) return loaded.error();
-    Cached& cached = **loaded;
-    Touched touched;
-    const bool known = !cached.document.empty();
-    const std::uint64_t own_before = cached.document.context().of(run_);
-    const auto before = known ? std::optional(digest_of(part.key, cached.document)) : std::nullopt;
-    const std::size_t size_before = cached_size(cached.document);
-    if (cached.document.apply(part.delta, &touched) != Applied::kApplied) continue;
-    cached_leaves_ += cached_size(cached.document) - size_before;
-    cached.seq = head_ + 1;
-    if (part.delta.advance.of(run_) > own_before) cached.previous = cached.document.context();
-    account(keyspace::document_begin(part.key), before, digest_of(part.key, cached.document));
-    store(part.key, cached, touched);
-    row.documents.push_back(part.key);
-    if (own) row.behind.push_back(own_before);
-    follow_horizon(part.key, cached.document);
-  }
-  for (const Record& record : change.records) {
-    if (insert(record)) row.records.push_back(record.key);
-  }
-  if (row.documents.empty() && row.records.empty()) return Outcome{Applied::kDuplicate, 0};
-  return Outcome{Applied::kApplied, append(std::move(row))};
-}
-
-Result<Repository::Merged> Repository::merge(const std::string& key, const Fragment& fragment,
-                                             ReplicaId holder) {
-  const bool in_use = find(key) != nullptr;
-  const Result<Cached*> cached = load(key);
-  if (!cached) return cached.error();
-  const bool all_of_it = fragment.context.covers((*cached)->document.context());
-  std::optional<Delta> brought = (*cached)->document.brought_by(fragment);
-  if (!brought) return Merged{true, false, {}, 0};
-  if (brought->advance.empty()) return Merged{};
-  Merged merged{false, false, Change{{DocumentDelta{key, std::move(*brought)}}, {}}, 0};
-  const Result<Outcome> outcome = apply(merged.brought, {all_of_it ? holder : ReplicaId{}, 0});
-  if (!outcome) return outcome.error();
-  if (outcome->applied == Applied::kTooLarge) return Merged{false, true, {}, 0};
-  CHECK(outcome->applied == Applied::kApplied);
-  if (!in_use) drop(cache_.find(key));
-  merged.seq = outcome->seq;
-  return merged;
-}
-
-Result<std::optional<Bytes>> Repository::record(BytesView key) {
-  const auto sealed = txn_->get(keyspace::record(key));
-  if (!sealed) return std::optional<Bytes>();
-  const Result<BytesView> value = open_value(*sealed);
-  if (!value) return damaged_record(key);
-  if (hidden(key, *value)) return std::optional<Bytes>();
-  return std::optional<Bytes>(Bytes(*value));
-}
-
-Result<void> Repository::scan_records(BytesView prefix,
-                                      const std::function<bool(BytesView, BytesView)>& visit,
-                                      BytesView first) {
-  std::optional<Error> error;
-  const Bytes from = keyspace::record(prefix);
-  txn_->scan(keyspace::record(std::max(prefix, first)), {}, [&](BytesView row, BytesView sealed) {
-    if (!row.starts_with(from)) return false;
-    const Result<BytesView> value = open_value(sealed);
-    if (!value) {
-      error = damaged_record(keyspace::tail_of(row));
-      return true;
-    }
-    return hidden(keyspace::tail_of(row), *value) || visit(keyspace::tail_of(row), *value);
-  });
-  if (error) return *error;
-  return {};
-}
-
-Result<void> Repository::scan_documents(
-    const std::function<void(const std::string&, const Document&)>& visit) {
-  Bytes from = keyspace::documents();
-  while (true) {
-    std::optional<std::string> key;
-    txn_->scan(from, keyspace::documents_end(), [&](BytesView row, BytesView) {
-      key = std::string(keyspace::document_of(row));
-      return false;
-    });
-    if (!key) return {};
-    if (const Cached* cached = find(*key)) {
-      visit(*key, cached->document);
-    } else {
-      std::uint64_t seq = 0;
-      const Result<Document> document = read(*key, seq);
-      if (!document) return document.error();
-      visit(*key, *document);
-    }
-    from = keyspace::document_end(*key);
+  for (const Bytes& key : own_records) {
+    const Bytes renamed = Bytes(key).replace(1, id.size(), big_endian(anew.value));
+    if (records_->rename(*txn_, key, renamed)) append(LogRow{{}, {}, {renamed}, {}, {}});
   }
 }
 
@@ -427,14 +119,212 @@ void Repository::set_catching_up(const std::string& why) {
   }
 }
 
-bool Repository::judged_by(BytesView basis) {
-  const auto sealed = txn_->get(keyspace::basis());
-  const Result<BytesView> last = sealed ? open_value(*sealed) : BytesView();
-  if (last && *last == basis) return false;
-  txn_->put(keyspace::basis(), seal_value(Bytes(basis)));
-  if (!sealed) return false;  // Nothing was ever judged by another.
-  for (const auto& [peer, cursor] : cursors()) txn_->erase(keyspace::cursor(peer));
-  return true;
+// --- Writing ---
+
+Result<Repository::Outcome> Repository::apply(const Change& change, Cursor source) {
+  const ReplicaId self = run();
+  for (const DocumentDelta& part : change.deltas) {
+    const Result<const Document*> held = document(part.key);
+    if (!held) return held.error();
+    if (has_gap(**held, part.delta)) return Outcome{Applied::kGap, 0};
+    if (exceeds_size_limit(**held, part.delta, self)) return Outcome{Applied::kTooLarge, 0};
+  }
+  LogRow row{source, {}, {}, {}, {}};
+  const bool own = source == Cursor{} && !change.deltas.empty() && minted_by(change, self);
+  if (own) row.source = {self, 0};
+  row.documents.reserve(change.deltas.size());
+  row.records.reserve(change.records.size());
+  for (const DocumentDelta& part : change.deltas) {
+    const Result<CachedDocument*> loaded = documents_->load(*txn_, part.key, head());
+    if (!loaded) return loaded.error();
+    CachedDocument& entry = **loaded;
+    const std::uint64_t own_before = entry.document.context().of(self);
+    if (!documents_->apply(*txn_, part.key, entry, part.delta, self, head() + 1)) continue;
+    row.documents.push_back(part.key);
+    if (own) row.behind.push_back(own_before);
+    // The digest includes the records that have just expired.
+    if (expiry_->follow(part.key, entry.document)) digest_->invalidate(*txn_);
+  }
+  for (const Record& record : change.records) {
+    if (records_->insert(*txn_, record)) row.records.push_back(record.key);
+  }
+  if (row.documents.empty() && row.records.empty()) return Outcome{Applied::kDuplicate, 0};
+  return Outcome{Applied::kApplied, append(std::move(row))};
+}
+
+Result<Repository::Merged> Repository::merge(const std::string& key, const Fragment& fragment,
+                                             ReplicaId holder) {
+  const bool was_cached = documents_->cached(key) != nullptr;
+  const Result<const Document*> held = document(key);
+  if (!held) return held.error();
+  const bool covers_all = fragment.context.covers((*held)->context());
+  std::optional<Delta> brought = (*held)->brought_by(fragment);
+  if (!brought) return Merged{true, false, {}, 0};
+  if (brought->advance.empty()) return Merged{};
+  Merged merged{false, false, Change{{DocumentDelta{key, std::move(*brought)}}, {}}, 0};
+  const Result<Outcome> outcome = apply(merged.brought, {covers_all ? holder : ReplicaId{}, 0});
+  if (!outcome) return outcome.error();
+  if (outcome->applied == Applied::kTooLarge) return Merged{false, true, {}, 0};
+  CHECK(outcome->applied == Applied::kApplied);
+  if (!was_cached) documents_->evict(key);  // Catching up must not displace documents in use.
+  merged.seq = outcome->seq;
+  return merged;
+}
+
+std::uint64_t Repository::adopt(const std::string& key, const StoredDocument& stored,
+                                ReplicaId holder) {
+  if (key == kHorizonKey || !documents_->import_rows(*txn_, key, stored, head() + 1)) return 0;
+  return append(LogRow{{holder, 0}, {key}, {}, {}, {}});
+}
+
+std::uint64_t Repository::append(LogRow row) {
+  row.digest = digest();
+  return log_->append(*txn_, std::move(row));
+}
+
+// --- Reading ---
+
+Result<const Document*> Repository::document(const std::string& key) {
+  const Result<CachedDocument*> entry = documents_->load(*txn_, key, head());
+  if (!entry) return entry.error();
+  return &(*entry)->document;
+}
+
+Result<Document> Repository::copy_of(const std::string& key) {
+  return documents_->copy(*txn_, key);
+}
+
+Result<VersionVector> Repository::context(const std::string& key) {
+  return documents_->version(*txn_, key);
+}
+
+VersionVector Repository::previous_context(const std::string& key) {
+  const CachedDocument* entry = documents_->cached(key);
+  return entry == nullptr ? VersionVector{} : entry->previous;
+}
+
+Result<Fragment> Repository::fragment(const std::string& key, const VersionVector& asker) {
+  return documents_->fragment(*txn_, key, asker);
+}
+
+Result<std::optional<Bytes>> Repository::stored(const std::string& key) {
+  return documents_->export_rows(*txn_, key);
+}
+
+std::vector<std::string> Repository::document_keys(std::string_view prefix, std::string_view after,
+                                                   std::size_t count) {
+  return DocumentStore::keys(*txn_, prefix, after, count);
+}
+
+Result<void> Repository::scan_documents(const DocumentStore::Visitor& visit) {
+  return documents_->scan(*txn_, visit);
+}
+
+Result<std::optional<Bytes>> Repository::record(BytesView key) { return records_->get(*txn_, key); }
+
+Result<void> Repository::scan_records(BytesView prefix, const RecordStore::Visitor& visit,
+                                      BytesView first) {
+  return records_->scan(*txn_, prefix, first, visit);
+}
+
+Bytes Repository::holdings(Bytes from, BytesView until, std::size_t count_max,
+                           const OnHolding& visit) {
+  const Bytes end = until.empty() ? keyspace::records_end() : Bytes(until);
+  from = std::max(from, keyspace::documents());
+  const std::size_t count = documents_->list(*txn_, from, end, count_max, visit);
+  if (from < keyspace::documents_end()) return from < end ? from : Bytes();
+  from = std::max(from, keyspace::records());
+  if (from >= end) return {};
+  return records_->list(*txn_, from, end, count_max - count,
+                        [&](BytesView key) { visit(key, nullptr); });
+}
+
+// --- The log and cursors ---
+
+std::uint64_t Repository::head() const { return log_->head(); }
+
+Result<void> Repository::scan_log(std::uint64_t after, const ChangeLog::Visitor& visit) {
+  return log_->scan(*txn_, after, visit);
+}
+
+Result<LogRow> Repository::log_row(std::uint64_t seq) { return log_->read(*txn_, seq); }
+
+Result<std::uint64_t> Repository::last_touched(const std::string& key) {
+  return documents_->last_seq(*txn_, key);
+}
+
+std::uint64_t Repository::usable(const Cursor& cursor) {
+  return epochs_->usable(*txn_, cursor, head());
+}
+
+bool Repository::lost(const Cursor& cursor) {
+  return cursor.run != ReplicaId{} && cursor.run != run() && cursor.seq > usable(cursor);
+}
+
+Cursor Repository::cursor(BytesView peer) { return read_peer_cursor(*txn_, peer); }
+std::map<Bytes, Cursor> Repository::cursors() { return read_peer_cursors(*txn_); }
+bool Repository::judged_by(BytesView basis) { return set_validation_basis(*txn_, basis); }
+
+void Repository::set_cursor(BytesView peer, const Cursor& cursor) {
+  write_peer_cursor(*txn_, peer, cursor);
+}
+
+std::optional<std::uint64_t> Repository::feature_cursor(std::string_view feature) {
+  const std::optional<std::uint64_t> seq = read_feature_cursor(*txn_, feature);
+  return seq ? std::optional(std::min(*seq, head())) : std::nullopt;
+}
+
+void Repository::set_feature_cursor(std::string_view feature, std::uint64_t seq) {
+  write_feature_cursor(*txn_, feature, seq);
+}
+
+// --- The digest, retention and the scrub ---
+
+const StoreDigest& Repository::digest() const { return digest_->digest(); }
+bool Repository::counted() const { return digest_->counted() && !walk_due(); }
+const Repository::Parts& Repository::parts() const { return digest_->parts(); }
+
+bool Repository::digest_known() const {
+  return digest_->valid() && !walk_due() && corruption_->documents().empty() &&
+         corruption_->records().empty() && corruption_->log_rows().empty();
+}
+
+const Horizon& Repository::horizon() const { return expiry_->cutoff(); }
+std::optional<WallTime> Repository::oldest_record() const { return expiry_->oldest(); }
+std::uint64_t Repository::purged_records() const { return expiry_->purged(); }
+
+bool Repository::walk(std::size_t rows_max, const OnItem& on_item) {
+  return scrubber_->step(*txn_, rows_max, on_item);
+}
+
+void Repository::begin_walk_anew() { scrubber_->restart(); }
+bool Repository::walk_due() const { return scrubber_->due(); }
+
+// --- Repair ---
+
+const CorruptDocuments& Repository::damages() const { return corruption_->documents(); }
+const CorruptRecords& Repository::damaged_records() const { return corruption_->records(); }
+const CorruptionCounts& Repository::damage_counts() const { return corruption_->counts(); }
+std::size_t Repository::unreadable() const { return corruption_->unreadable_documents(); }
+std::vector<std::string> Repository::take_news() { return corruption_->take_messages(); }
+
+Result<void> Repository::heal(const std::string& key, const Bytes& peer,
+                              const std::set<Bytes>& peers, const Fragment* fragment) {
+  repairer_->receive_document(*txn_, key, peer, peers, fragment);
+  return {};
+}
+
+void Repository::owe(const std::string& key, const Bytes& peer) {
+  corruption_->remove_answer(*txn_, key, peer);
+}
+
+void Repository::heal_record_without(const Bytes& key, const Bytes& peer,
+                                     const std::set<Bytes>& peers) {
+  repairer_->receive_record_miss(*txn_, key, peer, peers);
+}
+
+void Repository::judge_damages(const std::set<Bytes>& peers) {
+  repairer_->reconsider(*txn_, peers);
 }
 
 }  // namespace crdt

@@ -177,7 +177,7 @@ void Archive::committed(const Disk& disk, const Batch& batch, const crdt::Horizo
     if (hides(before, key, value)) fail("nothing that is forgotten comes back", key);
     holds(disk, key, value);
   }
-  // Under another name it is still there (crdt/repository/fork.cc).
+  // Under another name it is still there (crdt::Repository::ascribe).
   const auto renamed = [&](const crdt::Bytes& value) {
     return std::any_of(batch.put.begin(), batch.put.end(),
                        [&](const auto& put) { return put.second == value; });

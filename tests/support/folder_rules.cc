@@ -13,6 +13,7 @@ constexpr std::string_view kAnyFeature = "slack/*";
 // clang-format off
 const std::vector<std::string_view> kFolderOrder = {
     "crdt/base", "crdt/monoid", "crdt/document", "crdt/types", "crdt/codec", "crdt/repository",
+    "crdt/repository/components",
 
     "gossip/crypto", "gossip/protocol", "gossip/swim", "gossip/roster", "gossip/sync",
     "gossip/peer",
@@ -74,6 +75,11 @@ bool may_include(std::string_view path, std::string_view header) {
   if (path.starts_with("tests/")) return true;
   // The demo command assembles the prompt and the page, which share the rest of its folder.
   if (path == "node/cli/demo/demo.cc" && header.starts_with("node/cli/demo/browser/")) return true;
+  // Repository assembles its components, and nothing else may use them.
+  if (header.starts_with("crdt/repository/components/") &&
+      !path.starts_with("crdt/repository/components/")) {
+    return path == "crdt/repository/repository.cc";
+  }
   if (path.starts_with("slack/") && header.starts_with("gossip/")) return false;
   const bool between_features = !feature_of(path).empty() && !feature_of(header).empty();
   if (between_features && feature_of(path) != feature_of(header)) return false;

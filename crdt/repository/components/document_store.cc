@@ -1,0 +1,162 @@
+#include "crdt/repository/components/document_store.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "crdt/base/check.h"
+#include "crdt/repository/keyspace.h"
+#include "crdt/repository/store_digest.h"
+
+namespace crdt {
+
+Result<LoadedDocument> DocumentStore::read(Transaction& txn, const std::string& key) {
+  if (corruption_.is_unreadable(key)) return corruption_.report_document(txn, key);
+  Result<LoadedDocument> loaded = read_document(txn, key);
+  if (!loaded) return corruption_.report_document(txn, key);
+  return loaded;
+}
+
+Result<CachedDocument*> DocumentStore::load(Transaction& txn, const std::string& key,
+                                            std::uint64_t salt) {
+  CHECK(keyspace::valid_document_key(key));
+  if (CachedDocument* entry = cache_.use(key)) return entry;
+  Result<LoadedDocument> loaded = read(txn, key);
+  if (!loaded) return loaded.error();
+  return &cache_.insert(key, {std::move(loaded->document), loaded->seq, {}}, salt);
+}
+
+Result<Document> DocumentStore::copy(Transaction& txn, const std::string& key) {
+  if (const CachedDocument* entry = cached(key)) return entry->document;
+  Result<LoadedDocument> loaded = read(txn, key);
+  if (!loaded) return loaded.error();
+  return std::move(loaded->document);
+}
+
+Result<Fragment> DocumentStore::fragment(Transaction& txn, const std::string& key,
+                                         const VersionVector& asker) {
+  if (const CachedDocument* entry = cached(key)) return entry->document.fragment(asker);
+  const Result<LoadedDocument> loaded = read(txn, key);
+  if (!loaded) return loaded.error();
+  return loaded->document.fragment(asker);
+}
+
+Result<VersionVector> DocumentStore::version(Transaction& txn, const std::string& key) {
+  if (const CachedDocument* entry = cached(key)) return entry->document.context();
+  if (corruption_.is_unreadable(key)) return corruption_.report_document(txn, key);
+  Result<DocumentHeader> header = read_document_header(txn, key);
+  if (!header) return corruption_.report_document(txn, key);
+  return std::move(header->context);
+}
+
+Result<std::uint64_t> DocumentStore::last_seq(Transaction& txn, const std::string& key) {
+  if (const CachedDocument* entry = cached(key)) return entry->seq;
+  Result<std::uint64_t> seq = read_document_seq(txn, key);
+  if (!seq) return corruption_.report_document(txn, key);
+  return seq;
+}
+
+Result<LoadedDocument> DocumentStore::verify(Transaction& txn, const std::string& key) {
+  Result<LoadedDocument> loaded = read_document(txn, key);
+  if (const CachedDocument* entry = cached(key); !loaded && entry != nullptr) {
+    replace_document(txn, key, entry->document, entry->seq);
+    corruption_.document_restored_from_cache(key);
+    loaded = read_document(txn, key);
+  }
+  if (!loaded) return corruption_.report_document(txn, key);
+  return loaded;
+}
+
+std::vector<std::string> DocumentStore::keys(Transaction& txn, std::string_view prefix,
+                                             std::string_view after, std::size_t count) {
+  Bytes from = keyspace::documents().append(prefix);
+  if (!after.empty()) from = std::max(from, keyspace::document_end(after));
+  std::vector<std::string> found;
+  while (found.size() < count) {
+    std::optional<std::string> key = first_document_key(txn, from);
+    if (!key || !key->starts_with(prefix)) break;
+    from = keyspace::document_end(*key);
+    found.push_back(std::move(*key));
+  }
+  return found;
+}
+
+Result<void> DocumentStore::scan(Transaction& txn, const Visitor& visit) {
+  Bytes from = keyspace::documents();
+  while (const std::optional<std::string> key = first_document_key(txn, from)) {
+    if (const CachedDocument* entry = cached(*key)) {
+      visit(*key, entry->document);
+    } else {
+      const Result<LoadedDocument> loaded = read_document(txn, *key);
+      if (!loaded) return corruption_.report_document(txn, *key);
+      visit(*key, loaded->document);
+    }
+    from = keyspace::document_end(*key);
+  }
+  return {};
+}
+
+std::size_t DocumentStore::list(Transaction& txn, Bytes& from, BytesView until,
+                                std::size_t count_max, const VersionVisitor& visit) const {
+  const Bytes end = std::min(Bytes(until), keyspace::documents_end());
+  std::size_t count = 0;
+  while (from < end && count < count_max) {
+    const std::optional<KeyedHeader> first = first_document_header(txn, from, end);
+    if (!first) {
+      from = end;
+      break;
+    }
+    from = keyspace::document_end(first->key);
+    ++count;
+    if (first->header && !corruption_.is_unreadable(first->key)) {
+      visit(first->key, &first->header->context);
+    }
+  }
+  return count;
+}
+
+bool DocumentStore::apply(Transaction& txn, const std::string& key, CachedDocument& entry,
+                          const Delta& delta, ReplicaId self, std::uint64_t seq) {
+  Document& document = entry.document;
+  const bool own = delta.advance.of(self) > document.context().of(self);
+  const auto before = document.empty() ? std::nullopt : std::optional(document_hash(key, document));
+  Touched touched;
+  if (document.apply(delta, &touched) != Applied::kApplied) return false;
+  cache_.update_size(key);
+  entry.seq = seq;
+  if (own) entry.previous = document.context();
+  digest_.update(keyspace::document_begin(key), before, document_hash(key, document));
+  write_document(txn, key, document, seq, touched);
+  return true;
+}
+
+void DocumentStore::replace(Transaction& txn, const std::string& key, CachedDocument& entry,
+                            Document document, std::uint64_t seq) {
+  digest_.update(keyspace::document_begin(key), document_hash(key, entry.document),
+                 document_hash(key, document));
+  entry = {std::move(document), seq, {}};
+  cache_.update_size(key);
+  replace_document(txn, key, entry.document, seq);
+}
+
+Result<std::optional<Bytes>> DocumentStore::export_rows(Transaction& txn, const std::string& key) {
+  if (!corruption_.is_unreadable(key)) {
+    Result<std::optional<Bytes>> rows = export_document(txn, key);
+    if (rows) return rows;
+  }
+  // The caller can use fragment() instead, and the scrub will rewrite the rows.
+  if (cached(key) != nullptr) return std::optional<Bytes>();
+  return corruption_.report_document(txn, key);
+}
+
+bool DocumentStore::import_rows(Transaction& txn, const std::string& key,
+                                const StoredDocument& stored, std::uint64_t seq) {
+  if (!stored.as_here() || cached(key) != nullptr || corruption_.documents().contains(key) ||
+      !import_document(txn, key, stored, seq)) {
+    return false;
+  }
+  digest_.update(keyspace::document_begin(key), std::nullopt,
+                 document_hash(key, stored.context(), stored.leaf_sum()));
+  return true;
+}
+
+}  // namespace crdt
