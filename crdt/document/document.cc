@@ -11,16 +11,7 @@
 namespace crdt {
 namespace {
 
-std::size_t room_of(const Leaf& leaf) {
-  return Document::kLeafOctets + leaf.path.size() + leaf.value.size();
-}
-
 bool dot_before(const Leaf& leaf, const Dot& dot) { return leaf.dot < dot; }
-
-bool in_group_order(const Leaf& a, const Leaf& b) {
-  const int order = a.path.compare(b.path);
-  return order != 0 ? order < 0 : a.dot < b.dot;
-}
 
 // REQUIRES `leaves` in the order of their dots.
 bool holds(const std::vector<Leaf>& leaves, const Dot& dot) {
@@ -41,12 +32,6 @@ bool ends_with_event_of(const std::vector<Leaf>& leaves, const Leaf& leaf) {
   return !leaves.empty() && leaves.back().stamp == leaf.stamp;
 }
 
-bool is_core(const Leaf& leaf) {
-  constexpr std::string_view kCore = "/core";
-  const std::size_t group = group_of(leaf.path).size();
-  return leaf.path.size() == group + kCore.size() && leaf.path.ends_with(kCore);
-}
-
 template <class T>
 void sort_once_each(std::vector<T>& values) {
   std::sort(values.begin(), values.end());
@@ -59,25 +44,12 @@ Document::Document(VersionVector context, std::vector<Leaf> leaves,
                    const std::vector<HandledMark>& marks)
     : context_(std::move(context)) {
   for (const Leaf& leaf : leaves) CHECK(context_.covers(leaf.dot));
-  for (const HandledMark& mark : marks) CHECK(context_.covers(mark.dot));
   Touched touched;
   insert(std::move(leaves), touched);
   for (const HandledMark& mark : marks) {
-    CHECK(!is_live(mark.dot) && mark_index_.insert(mark.dot, mark.request.high));
-    leaf_sum_ += hash_of(mark);
-    leaf_octets_ += kLeafOctets;
+    CHECK(context_.covers(mark.dot) && !groups_.is_loaded(mark.dot));
   }
-  // All at once: one by one, each would move those behind it.
-  marks_.insert(marks.begin(), marks.end());
-}
-
-Document::Document(const Document& other)
-    : groups_(other.groups_),
-      marks_(other.marks_),
-      context_(other.context_),
-      leaf_sum_(other.leaf_sum_),
-      leaf_octets_(other.leaf_octets_) {
-  index();
+  marks_.insert(marks);
 }
 
 Document& Document::operator=(const Document& other) {
@@ -85,60 +57,15 @@ Document& Document::operator=(const Document& other) {
   return *this;
 }
 
-void Document::index() {
-  for (auto group = groups_.begin(); group != groups_.end(); ++group) {
-    for (const Leaf& leaf : group->second) {
-      leaf_index_.insert(leaf.dot, group);
-      if (is_core(leaf)) cores_.push_back({leaf.dot, group, leaf.value});
-    }
-  }
-  for (const HandledMark& mark : marks_) mark_index_.insert(mark.dot, mark.request.high);
-}
-
 Document::Siblings Document::at(std::string_view path) const {
-  const auto found = groups_.find(group_of(path));
-  if (found == groups_.end()) return {};
+  const NamedGroup* found = groups_.find(group_of(path));
+  if (found == nullptr) return {};
   const Group& group = found->second;
   const auto first =
       std::find_if(group.begin(), group.end(), [&](const Leaf& leaf) { return leaf.path == path; });
   const auto last =
       std::find_if(first, group.end(), [&](const Leaf& leaf) { return leaf.path != path; });
   return {first, last};
-}
-
-const HandledMark* Document::mark(const Dot& dot) const {
-  const std::uint64_t* high = mark_index_.find(dot);
-  if (high == nullptr) return nullptr;
-  return &*std::find_if(marks_from({*high, 0}), marks_.end(),
-                        [&](const HandledMark& mark) { return mark.dot == dot; });
-}
-
-// Ids are hashes: this one is near the place that its share of all ids gives it, and steps that
-// double from there find it with fewer misses of the cache than halves of the whole.
-Document::Marks::const_iterator Document::marks_from(const RequestId& request) const {
-  const auto size = static_cast<std::ptrdiff_t>(marks_.size());
-  const auto before = [&](std::ptrdiff_t at) { return marks_.begin()[at].request < request; };
-  const auto guess = static_cast<std::ptrdiff_t>((request.high >> 32U) * marks_.size() >> 32U);
-  std::ptrdiff_t first = guess;
-  std::ptrdiff_t last = guess;
-  for (std::ptrdiff_t step = 1; first > 0 && !before(first - 1); step *= 2) {
-    last = first;
-    first = std::max<std::ptrdiff_t>(first - step, 0);
-  }
-  for (std::ptrdiff_t step = 1; last < size && before(last); step *= 2) {
-    first = last;
-    last = std::min(last + step, size);
-  }
-  return std::partition_point(marks_.begin() + first, marks_.begin() + last,
-                              [&](const HandledMark& mark) { return mark.request < request; });
-}
-
-std::span<const HandledMark> Document::marks_of(const RequestId& request) const {
-  const auto first = marks_from(request);
-  const auto last = std::find_if(first, marks_.end(),
-                                 [&](const HandledMark& mark) { return mark.request != request; });
-  if (first == last) return {};
-  return {&*first, static_cast<std::size_t>(last - first)};
 }
 
 const Leaf* Document::winner(std::string_view path) const {
@@ -150,19 +77,26 @@ const Leaf* Document::winner(std::string_view path) const {
   return greatest == siblings.end() ? nullptr : &*greatest;
 }
 
+std::size_t Document::octets() const {
+  return leaf_count() * kLeafOctets + groups_.content_bytes() +
+         context_.entries().size() * kEntryOctets;
+}
+
 std::size_t Document::octets_of(const Delta& delta) {
   std::size_t sum = delta.advance.entries().size() * kEntryOctets;
-  for (const Leaf& leaf : delta.written) sum += room_of(leaf);
+  for (const Leaf& leaf : delta.written) sum += kLeafOctets + leaf.path.size() + leaf.value.size();
   return sum;
 }
 
+// Tries the cheaper places first. The last one loads every group.
 bool Document::is_live(const Dot& dot) const {
-  return leaf_index_.find(dot) != nullptr || mark_index_.find(dot) != nullptr;
+  return groups_.is_loaded(dot) || marks_.dots().find(dot) != nullptr ||
+         groups_.dots().find(dot) != nullptr;
 }
 
 Leaf Document::leaf_at(const Dot& dot) const {
-  if (const HandledMark* found = mark(dot)) return unpack(*found);
-  const Group& group = (*leaf_index_.find(dot))->second;
+  if (const auto mark = marks_.find(dot)) return unpack(*mark);
+  const Group& group = (*groups_.dots().find(dot))->second;
   return *std::find_if(group.begin(), group.end(),
                        [&](const Leaf& leaf) { return leaf.dot == dot; });
 }
@@ -170,9 +104,9 @@ Leaf Document::leaf_at(const Dot& dot) const {
 std::vector<Dot> Document::dots() const {
   std::vector<Dot> all;
   all.reserve(leaf_count());
-  leaf_index_.append_dots(all);
+  groups_.dots().append_dots(all);
   const auto leaves = static_cast<std::ptrdiff_t>(all.size());
-  mark_index_.append_dots(all);
+  marks_.dots().append_dots(all);
   std::inplace_merge(all.begin(), all.begin() + leaves, all.end());
   return all;
 }
@@ -184,114 +118,33 @@ std::vector<Leaf> Document::leaves() const {
   return all;
 }
 
-// Leaves go behind their group's others, and each group is then put in order once.
 void Document::insert(std::vector<Leaf> leaves, Touched& touched) {
-  std::vector<Group*> grown;
-  std::vector<Group*> made;
-  for (Leaf& leaf : leaves) {
-    if (const auto mark = pack(leaf)) {
-      insert(*mark);
-      touched.marks.push_back(mark->dot);
-      continue;
-    }
-    const std::string_view name = group_of(leaf.path);
-    auto group = groups_.find(name);
-    if (group == groups_.end()) {
-      group = groups_.emplace(name, Group{}).first;
-      made.push_back(&group->second);
-    }
-    insert(std::move(leaf), group);
-    if (grown.empty() || grown.back() != &group->second) {
-      grown.push_back(&group->second);
-      touched.groups.push_back(group->first);
-    }
-  }
-  sort_once_each(grown);
-  for (Group* group : grown) std::sort(group->begin(), group->end(), in_group_order);
-  // Most groups never get another leaf, and room for one is a fifth of what they take.
-  for (Group* group : made) group->shrink_to_fit();
-}
-
-void Document::insert(Leaf leaf, Groups::iterator group) {
-  CHECK(!is_live(leaf.dot) && leaf_index_.insert(leaf.dot, group));
-  leaf_sum_ += hash_of(leaf);
-  leaf_octets_ += room_of(leaf);
-  if (is_core(leaf)) cores_.push_back({leaf.dot, group, leaf.value});
-  group->second.push_back(std::move(leaf));
-}
-
-void Document::insert(const HandledMark& mark) {
-  CHECK(!is_live(mark.dot) && mark_index_.insert(mark.dot, mark.request.high));
-  marks_.insert(marks_from(mark.request), mark);
-  leaf_sum_ += hash_of(mark);
-  leaf_octets_ += kLeafOctets;
-}
-
-// REQUIRES `dots` in order, all live.
-void Document::kill(const std::vector<Dot>& dots, Touched& touched) {
-  std::vector<Groups::iterator> shrunk;
-  std::vector<Dot> marks;
-  for (const Dot& dot : dots) {
-    if (const auto* group = leaf_index_.find(dot)) {
-      shrunk.push_back(*group);
-    } else {
-      marks.push_back(dot);
-    }
-  }
-  if (!marks.empty()) kill_marks(marks);
-  touched.marks.insert(touched.marks.end(), marks.begin(), marks.end());
-  // Each group once. By name: where they lie differs from run to run.
-  std::sort(shrunk.begin(), shrunk.end(),
-            [](const auto& a, const auto& b) { return a->first < b->first; });
-  shrunk.erase(std::unique(shrunk.begin(), shrunk.end()), shrunk.end());
-  bool cores_die = false;
-  for (const auto& group : shrunk) {
-    touched.groups.push_back(group->first);
-    cores_die = kill_leaves(group, dots) || cores_die;
-  }
-  if (!cores_die) return;
-  std::erase_if(cores_, [&](const Core& core) { return leaf_index_.find(core.dot) == nullptr; });
-}
-
-// In one pass: each by itself would move all marks behind it.
-void Document::kill_marks(const std::vector<Dot>& dots) {
-  std::vector<const HandledMark*> dying;
-  dying.reserve(dots.size());
-  for (const Dot& dot : dots) {
-    const HandledMark* found = mark(dot);
-    CHECK(found != nullptr);
-    leaf_sum_ -= hash_of(*found);
-    leaf_octets_ -= kLeafOctets;
-    dying.push_back(found);
-  }
-  for (const Dot& dot : dots) mark_index_.erase(dot);
-  std::sort(dying.begin(), dying.end());
-  auto next = dying.begin();
-  auto marks = marks_.extract_sequence();
-  const auto dies = [&](const HandledMark& mark) {
-    if (next == dying.end() || *next != &mark) return false;
-    ++next;
-    return true;
-  };
-  marks.erase(std::remove_if(marks.begin(), marks.end(), dies), marks.end());
-  marks_.adopt_sequence(boost::container::ordered_unique_range, std::move(marks));
-}
-
-bool Document::kill_leaves(Groups::iterator group, const std::vector<Dot>& dots) {
-  bool core_dies = false;
-  std::erase_if(group->second, [&](const Leaf& leaf) {
-    if (!std::binary_search(dots.begin(), dots.end(), leaf.dot)) return false;
-    leaf_sum_ -= hash_of(leaf);
-    leaf_octets_ -= room_of(leaf);
-    leaf_index_.erase(leaf.dot);
-    core_dies = core_dies || is_core(leaf);
+  std::erase_if(leaves, [&](const Leaf& leaf) {
+    CHECK(!groups_.is_loaded(leaf.dot) && !marks_.is_loaded(leaf.dot));
+    const auto mark = pack(leaf);
+    if (!mark) return false;
+    marks_.insert(*mark);
+    touched.marks.push_back(mark->dot);
     return true;
   });
-  if (group->second.empty()) groups_.erase(group);
-  return core_dies;
+  groups_.insert(std::move(leaves), touched.groups);
+}
+
+// Requires the result of killed_by(), which has loaded those leaves.
+void Document::erase(const std::vector<Dot>& dots, Touched& touched) {
+  std::vector<Dot> leaves;
+  std::vector<Dot> marks;
+  for (const Dot& dot : dots) (groups_.is_loaded(dot) ? leaves : marks).push_back(dot);
+  groups_.erase(leaves, touched.groups);
+  marks_.erase(marks);
+  touched.marks.insert(touched.marks.end(), marks.begin(), marks.end());
 }
 
 std::vector<Dot> Document::killed_by(const Delta& delta) const {
+  // A killed leaf is nearly always in a group that the delta writes, so only those are loaded.
+  if (!delta.killed.empty() && !groups_.fully_loaded()) {
+    for (const Leaf& leaf : delta.written) std::ignore = groups_.find(group_of(leaf.path));
+  }
   std::vector<Dot> killed;
   for (const Dot& dot : delta.killed) {
     if (is_live(dot)) killed.push_back(dot);
@@ -302,8 +155,8 @@ std::vector<Dot> Document::killed_by(const Delta& delta) const {
     const std::uint64_t after = delta.after.of(replica);
     if (planted(Bug::kAkka22648) || context_.of(replica) <= after) continue;
     std::vector<Dot> own;
-    leaf_index_.append_dots(replica, after + 1, counter, own);
-    mark_index_.append_dots(replica, after + 1, counter, own);
+    groups_.dots().append_dots(replica, after + 1, counter, own);
+    marks_.dots().append_dots(replica, after + 1, counter, own);
     std::copy_if(own.begin(), own.end(), std::back_inserter(killed),
                  [&](const Dot& dot) { return !holds(delta.written, dot); });
   }
@@ -313,10 +166,12 @@ std::vector<Dot> Document::killed_by(const Delta& delta) const {
 
 std::vector<Leaf> Document::group(std::string_view name) const {
   std::vector<Leaf> leaves;
-  if (const auto found = groups_.find(name); found != groups_.end()) leaves = found->second;
+  if (const NamedGroup* found = groups_.find(name)) leaves = found->second;
   if (const auto request = handled_request(name)) {
-    for (const HandledMark& mark : marks_of(*request)) leaves.push_back(unpack(mark));
-    std::sort(leaves.begin(), leaves.end(), in_group_order);
+    for (const HandledMark& mark : marks_.of(*request)) leaves.push_back(unpack(mark));
+    std::sort(leaves.begin(), leaves.end(), [](const Leaf& a, const Leaf& b) {
+      return std::tie(a.path, a.dot) < std::tie(b.path, b.dot);
+    });
   }
   return leaves;
 }
@@ -330,7 +185,7 @@ Applied Document::apply(const Delta& delta, Touched* touched) {
   if (context_.covers(delta.advance)) return Applied::kDuplicate;
   if (!follows(delta)) return Applied::kGap;
   Touched changed;
-  kill(killed_by(delta), changed);
+  erase(killed_by(delta), changed);
   std::vector<Leaf> born;
   born.reserve(delta.written.size());
   for (const Leaf& leaf : delta.written) {
@@ -382,6 +237,18 @@ std::optional<Delta> Document::merge(const Fragment& fragment) {
   std::optional<Delta> brought = brought_by(fragment);
   if (brought) apply(*brought);
   return brought;
+}
+
+void Document::unload(RowSource& source) {
+  groups_.unload(source);
+  marks_.unload(source);
+}
+
+bool Document::fully_loaded() const { return groups_.fully_loaded() && marks_.fully_loaded(); }
+
+std::size_t Document::memory_bytes() const {
+  return groups_.memory_bytes() + marks_.memory_bytes() +
+         context_.entries().capacity() * sizeof(VersionVector::Entry);
 }
 
 }  // namespace crdt

@@ -48,6 +48,10 @@ class DotIndex {
 
   [[nodiscard]] std::size_t size() const { return size_; }
 
+  [[nodiscard]] std::size_t memory_bytes() const {
+    return runs_.capacity() * sizeof(Run) + size_ * sizeof(Entry) * 3 / 2;
+  }
+
   // The dots in order, behind those that `dots` holds.
   void append_dots(std::vector<Dot>& dots) const {
     for (const Run& run : runs_) {

@@ -37,7 +37,7 @@ Dot Edit::mint(std::string_view path) {
     killed_.push_back(leaf.dot);
   }
   if (const auto request = handled_request(path)) {
-    for (const HandledMark& mark : document_.marks_of(*request)) killed_.push_back(mark.dot);
+    for (const HandledMark& mark : document_.marks().of(*request)) killed_.push_back(mark.dot);
   }
   return Dot{self_, document_.context().of(self_) + ++minted_};
 }

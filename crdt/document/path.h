@@ -30,11 +30,7 @@ void append_part(std::string& path, BytesView name);
 template <class Visit>
 void for_each_below(const Document& document, std::string_view prefix, Visit visit) {
   const std::string start = std::string(prefix) + '/';
-  const std::string_view first = group_of(start);
-  const Document::Groups& groups = document.groups();
-  for (auto group = groups.lower_bound(first); group != groups.end(); ++group) {
-    if (!group->first.starts_with(first)) return;
-    const Document::Group& leaves = group->second;
+  const auto visit_group = [&](const Document::Group& leaves) {
     for (auto leaf = leaves.begin(); leaf != leaves.end();) {
       const std::string& path = leaf->path;
       const auto next =
@@ -44,6 +40,12 @@ void for_each_below(const Document& document, std::string_view prefix, Visit vis
       if (path.starts_with(start)) visit(path, Document::Siblings(leaf, next), rest);
       leaf = next;
     }
+  };
+  const std::string_view name = group_of(start);
+  if (name.size() == start.size()) {
+    for (const auto* group : document.groups_starting_with(start)) visit_group(group->second);
+  } else if (const auto* group = document.find_group(name)) {
+    visit_group(group->second);
   }
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "crdt/base/byte_io.h"
+#include "crdt/base/check.h"
 #include "crdt/base/checksum.h"
 #include "crdt/codec/codec.h"
 #include "crdt/document/handled_mark.h"
@@ -105,6 +106,30 @@ Result<std::uint64_t> read_document_seq(Transaction& txn, const std::string& key
   return ByteReader(*value).number();
 }
 
+Result<std::vector<Leaf>> read_document_group(Transaction& txn, const std::string& key,
+                                              std::string_view group) {
+  const auto sealed = txn.get(keyspace::document_group(key, group));
+  if (!sealed) return Error("a leaf group is missing");
+  const Result<BytesView> value = open_value(*sealed);
+  return value ? decode_leaves(*value) : value.error();
+}
+
+Result<std::vector<HandledMark>> read_document_marks(Transaction& txn, const std::string& key) {
+  std::vector<HandledMark> marks;
+  std::optional<Error> error;
+  const Bytes first = keyspace::document_mark(key, {});
+  const Bytes last = keyspace::document_mark(key, {{UINT64_MAX}, UINT64_MAX});
+  txn.scan(first, last, [&](BytesView, BytesView sealed) {
+    const Result<BytesView> value = open_value(sealed);
+    const Result<HandledMark> mark = value ? decode_mark(*value) : value.error();
+    if (!mark) error = mark.error();
+    if (mark) marks.push_back(*mark);
+    return !error;
+  });
+  if (error) return *error;
+  return marks;
+}
+
 DocumentRemains read_document_remains(Transaction& txn, const std::string& key) {
   DocumentRemains remains;
   remains.header_lost = true;
@@ -136,9 +161,9 @@ void write_document(Transaction& txn, const std::string& key, const Document& do
   txn.put(keyspace::document_header(key),
           seal_value(encode(DocumentHeader{seq, document.context()})));
   for (const std::string& name : touched.groups) {
-    const auto group = document.groups().find(name);
+    const Document::NamedGroup* group = document.find_group(name);
     const Bytes row = keyspace::document_group(key, name);
-    if (group == document.groups().end()) {
+    if (group == nullptr) {
       txn.erase(row);
     } else {
       txn.put(row, seal_value(encode_leaves(group->second)));
@@ -146,7 +171,7 @@ void write_document(Transaction& txn, const std::string& key, const Document& do
   }
   for (const Dot& dot : touched.marks) {
     const Bytes row = keyspace::document_mark(key, dot);
-    if (const HandledMark* mark = document.mark(dot)) {
+    if (const auto mark = document.marks().find(dot)) {
       txn.put(row, seal_value(encode(*mark)));
     } else {
       txn.erase(row);
@@ -156,6 +181,7 @@ void write_document(Transaction& txn, const std::string& key, const Document& do
 
 void replace_document(Transaction& txn, const std::string& key, const Document& document,
                       std::uint64_t seq) {
+  CHECK(document.fully_loaded());
   std::vector<Bytes> rows;
   txn.scan(keyspace::document_begin(key), keyspace::document_end(key),
            [&](BytesView row, BytesView) {
@@ -166,7 +192,7 @@ void replace_document(Transaction& txn, const std::string& key, const Document& 
   if (document.empty()) return;
   Touched all;
   for (const auto& [name, leaves] : document.groups()) all.groups.push_back(name);
-  for (const HandledMark& mark : document.marks()) all.marks.push_back(mark.dot);
+  for (const HandledMark& mark : document.marks().all()) all.marks.push_back(mark.dot);
   write_document(txn, key, document, seq, all);
 }
 

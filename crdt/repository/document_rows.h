@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "crdt/base/bytes.h"
@@ -43,6 +44,13 @@ struct LoadedDocument {
 [[nodiscard]] Result<DocumentHeader> read_document_header(Transaction& txn, const std::string& key);
 [[nodiscard]] Result<std::uint64_t> read_document_seq(Transaction& txn, const std::string& key);
 
+// Returns an error if the group does not exist.
+[[nodiscard]] Result<std::vector<Leaf>> read_document_group(Transaction& txn,
+                                                            const std::string& key,
+                                                            std::string_view group);
+[[nodiscard]] Result<std::vector<HandledMark>> read_document_marks(Transaction& txn,
+                                                                   const std::string& key);
+
 // The readable part of a corrupt document.
 struct DocumentRemains {
   bool header_lost = false;              // The header is unreadable or misses an intact leaf.
@@ -55,7 +63,8 @@ struct DocumentRemains {
 // Writes the header and the rows in `touched`.
 void write_document(Transaction& txn, const std::string& key, const Document& document,
                     std::uint64_t seq, const Touched& touched);
-// Erases all rows of `key`, then writes `document` unless it is empty.
+// Erases all rows of `key`, then writes `document` unless it is empty. REQUIRES
+// document.fully_loaded().
 void replace_document(Transaction& txn, const std::string& key, const Document& document,
                       std::uint64_t seq);
 

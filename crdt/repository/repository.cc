@@ -45,19 +45,24 @@ bool minted_by(const Change& change, ReplicaId run) {
   });
 }
 
-Repository::Repository(OnInsert on_insert, OriginOf origin_of)
+Repository::Repository(OnInsert on_insert, OriginOf origin_of, CacheLimits cache)
     : corruption_(std::make_unique<CorruptionTracker>()),
       digest_(std::make_unique<DigestTracker>()),
       expiry_(std::make_unique<RecordExpiry>(std::move(origin_of))),
       epochs_(std::make_unique<EpochTable>()),
       log_(std::make_unique<ChangeLog>(*corruption_)),
-      documents_(std::make_unique<DocumentStore>(*corruption_, *digest_, kCachedLeavesMax)),
+      documents_(std::make_unique<DocumentStore>(*corruption_, *digest_, cache)),
       records_(
           std::make_unique<RecordStore>(*corruption_, *digest_, *expiry_, std::move(on_insert))),
       repairer_(std::make_unique<Repairer>(*corruption_, *digest_, *expiry_, *log_, *epochs_)),
       scrubber_(std::make_unique<Scrubber>(*corruption_, *digest_, *expiry_, *log_, *documents_)) {}
 
 Repository::~Repository() = default;
+
+void Repository::use(Transaction& txn) {
+  txn_ = &txn;
+  documents_->read_from(txn);
+}
 
 Result<void> Repository::open() {
   catching_up_.clear();
@@ -98,7 +103,7 @@ void Repository::ascribe(const std::map<std::string, std::uint64_t>& behind, std
     return true;
   });
   for (const auto& [key, counter] : behind) {
-    const Result<CachedDocument*> entry = documents_->load(*txn_, key, head());
+    const Result<CachedDocument*> entry = documents_->load(*txn_, key);
     if (!entry || (*entry)->document.context().of(run()) <= counter) continue;
     Document moved = ascribed((*entry)->document, run(), counter, anew);
     documents_->replace(*txn_, key, **entry, std::move(moved), head() + 1);
@@ -135,7 +140,7 @@ Result<Repository::Outcome> Repository::apply(const Change& change, Cursor sourc
   row.documents.reserve(change.deltas.size());
   row.records.reserve(change.records.size());
   for (const DocumentDelta& part : change.deltas) {
-    const Result<CachedDocument*> loaded = documents_->load(*txn_, part.key, head());
+    const Result<CachedDocument*> loaded = documents_->load(*txn_, part.key);
     if (!loaded) return loaded.error();
     CachedDocument& entry = **loaded;
     const std::uint64_t own_before = entry.document.context().of(self);
@@ -185,7 +190,7 @@ std::uint64_t Repository::append(LogRow row) {
 // --- Reading ---
 
 Result<const Document*> Repository::document(const std::string& key) {
-  const Result<CachedDocument*> entry = documents_->load(*txn_, key, head());
+  const Result<CachedDocument*> entry = documents_->load(*txn_, key);
   if (!entry) return entry.error();
   return &(*entry)->document;
 }

@@ -4,7 +4,8 @@
 // transaction. Repository coordinates the classes in components/, which hold the state.
 //
 // A value with a wrong checksum reads as an Error and is queued for repair from the peers. After a
-// failed commit, the owner must discard the Repository. It is not thread-safe.
+// failed commit or an UnreadableRow exception (crdt/document/row_source.h), the owner must discard
+// the transaction and the Repository. It is not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -21,6 +22,7 @@
 #include "crdt/base/result.h"
 #include "crdt/document/document.h"
 #include "crdt/document/record.h"
+#include "crdt/repository/cache_limits.h"
 #include "crdt/repository/damage.h"
 #include "crdt/repository/horizon.h"
 #include "crdt/repository/log_row.h"
@@ -60,8 +62,6 @@ struct Change {
 
 class Repository {
  public:
-  // About 12 MB, or 500 channels with 16 tasks and the idempotency markers of a busy hour.
-  static constexpr std::size_t kCachedLeavesMax = 32'000;
   // Local changes cannot grow a document beyond this size. The remainder is reserved for concurrent
   // writes on the other side of a network partition.
   static constexpr std::size_t kOwnOctetsMax = Document::kOctetsMax / 4 * 3;
@@ -71,13 +71,13 @@ class Repository {
   // Returns nothing for a record that never expires. If the function is empty, none expires.
   using OriginOf = std::function<std::optional<Origin>(BytesView key, BytesView value)>;
 
-  explicit Repository(OnInsert on_insert = {}, OriginOf origin_of = {});
+  explicit Repository(OnInsert on_insert = {}, OriginOf origin_of = {}, CacheLimits cache = {});
   Repository(const Repository&) = delete;
   Repository& operator=(const Repository&) = delete;
   ~Repository();
 
   // Sets the transaction for all calls until the next use().
-  void use(Transaction& txn) { txn_ = &txn; }
+  void use(Transaction& txn);
   // Loads the state. Returns an error if the newest log row is corrupt. The repository is usable
   // then, but digest() may be outdated until a scrub ends. REQUIRES use().
   [[nodiscard]] Result<void> open();

@@ -17,8 +17,10 @@ namespace {
 // documents are flooded alike, for one commit.
 constexpr std::size_t kOldestPart = 8;
 
-constexpr std::string_view kFirst = "h/";
-constexpr std::string_view kPastLast = "h0";  // '0' follows '/'.
+constexpr std::string_view kMarkPrefix = "h/";
+
+// The groups of marks that could not be packed (crdt/document/handled_mark.h).
+using LooseMarks = std::vector<const Document::NamedGroup*>;
 
 // Calls `visit` for entries from `start` on, around the end [first, last) to the beginning, until
 // kSweepEntries were seen.
@@ -29,18 +31,12 @@ void sweep(Entry first, Entry start, Entry last, Visit visit) {
   for (Entry entry = first; entry != start && seen < kSweepEntries; ++entry, ++seen) visit(*entry);
 }
 
-// Whether there are marks that could not be packed (crdt/document/handled_mark.h says which).
-bool any_loose(const Document& document) {
-  const auto group = document.groups().lower_bound(kFirst);
-  return group != document.groups().end() && group->first < kPastLast;
-}
-
 bool is_old(Rank rank, Rank now) {
   const std::int64_t kept = planted(Bug::kMarkSweptEarly) ? 30'000'000 : kHandledMicros;
   return rank.micros < now.micros - kept;
 }
 
-std::vector<const HandledMark*> oldest_part(const Document::Marks& marks, const RequestId& own) {
+std::vector<const HandledMark*> oldest_part(const MarkSet::Marks& marks, const RequestId& own) {
   std::vector<const HandledMark*> all;
   for (const HandledMark& mark : marks) {
     if (mark.request != own) all.push_back(&mark);
@@ -53,23 +49,58 @@ std::vector<const HandledMark*> oldest_part(const Document::Marks& marks, const 
   return all;
 }
 
-void sweep_loose(const Document& document, const RequestId& own, Rank now,
-                 std::vector<std::string>& expired) {
-  const Document::Groups& groups = document.groups();
-  const std::string own_path = handled_path(own);
-  sweep(groups.lower_bound(kFirst), groups.upper_bound(own_path), groups.lower_bound(kPastLast),
-        [&](const auto& group) {
-          const auto& [path, leaves] = group;
-          if (path == own_path || !is_old(leaves.front().rank, now)) return;
-          if (document.group(path).size() == 1) expired.push_back(leaves.front().path);
-        });
+std::size_t expire_packed(Edit& edit, Rank now) {
+  const Document& document = edit.document();
+  const MarkSet& marks = document.marks();
+  const bool full = marks.size() >= kHandledMax;
+  // Checked first, because the sweep would load the marks of an unloaded document.
+  if (!full && !is_old(marks.oldest().value_or(now), now)) return 0;
+  const RequestId& own = edit.stamp().request;
+  const bool any_loose = !document.groups_starting_with(kMarkPrefix).empty();
+  std::size_t removed = 0;
+  const auto expire = [&](const HandledMark& mark) {
+    if (marks.of(mark.request).size() > 1) return;
+    if (any_loose && document.find_group(handled_path(mark.request)) != nullptr) return;
+    edit.remove(mark);
+    ++removed;
+  };
+  const MarkSet::Marks& all = marks.all();
+  if (full) {
+    for (const HandledMark* mark : oldest_part(all, own)) expire(*mark);
+    return removed;
+  }
+  const auto behind = std::find_if(marks.lower_bound(own), all.end(),
+                                   [&](const HandledMark& mark) { return mark.request != own; });
+  sweep(all.begin(), behind, all.end(), [&](const HandledMark& mark) {
+    if (mark.request != own && is_old(mark.rank, now)) expire(mark);
+  });
+  return removed;
+}
+
+std::size_t expire_loose(Edit& edit, Rank now) {
+  const Document& document = edit.document();
+  const LooseMarks groups = document.groups_starting_with(kMarkPrefix);
+  if (groups.empty()) return 0;
+  const std::string own_path = handled_path(edit.stamp().request);
+  const auto behind = std::partition_point(
+      groups.begin(), groups.end(), [&](const auto* group) { return group->first <= own_path; });
+  std::size_t removed = 0;
+  sweep(groups.begin(), behind, groups.end(), [&](const auto* group) {
+    const auto& [path, leaves] = *group;
+    if (path == own_path || !is_old(leaves.front().rank, now)) return;
+    if (document.group(path).size() != 1) return;
+    edit.remove(leaves.front().path);
+    ++removed;
+  });
+  return removed;
 }
 
 }  // namespace
 
 bool is_handled(const Document& document, const RequestId& request) {
-  return !document.marks_of(request).empty() ||
-         (any_loose(document) && !document.at(handled_path(request)).empty());
+  return !document.marks().of(request).empty() ||
+         (!document.groups_starting_with(kMarkPrefix).empty() &&
+          !document.at(handled_path(request)).empty());
 }
 
 std::vector<Leaf> handled_marks(const Document& document, const RequestId& request) {
@@ -80,11 +111,8 @@ std::vector<Leaf> handled_marks(const Document& document, const RequestId& reque
 }
 
 Rank last_handled(const Document& document) {
-  Rank last;
-  for (const HandledMark& mark : document.marks()) last = std::max(last, mark.rank);
-  const auto& groups = document.groups();
-  for (auto group = groups.lower_bound(kFirst); group != groups.end() && group->first < kPastLast;
-       ++group) {
+  Rank last = std::max(Rank{}, document.marks().newest().value_or(Rank{}));
+  for (const auto* group : document.groups_starting_with(kMarkPrefix)) {
     for (const Leaf& leaf : group->second) last = std::max(last, leaf.rank);
   }
   return last;
@@ -95,35 +123,12 @@ void add_handled(Edit& edit, Bytes note) {
 }
 
 std::size_t expire_handled(Edit& edit, Rank now) {
-  const Document& document = edit.document();
-  const RequestId& own = edit.stamp().request;
-  const bool loose = any_loose(document);
-  std::size_t removed = 0;
-  const auto expire = [&](const HandledMark& mark) {
-    if (document.marks_of(mark.request).size() > 1) return;
-    if (loose && document.groups().contains(handled_path(mark.request))) return;
-    edit.remove(mark);
-    ++removed;
-  };
-  const Document::Marks& marks = document.marks();
-  if (marks.size() >= kHandledMax) {
-    for (const HandledMark* mark : oldest_part(marks, own)) expire(*mark);
-  } else {
-    const auto behind = std::find_if(document.marks_from(own), marks.end(),
-                                     [&](const HandledMark& mark) { return mark.request != own; });
-    sweep(marks.begin(), behind, marks.end(), [&](const HandledMark& mark) {
-      if (mark.request != own && is_old(mark.rank, now)) expire(mark);
-    });
-  }
-
-  std::vector<std::string> expired;
-  if (loose) sweep_loose(document, own, now, expired);
-  for (const std::string& path : expired) edit.remove(path);
-  return removed + expired.size();
+  const std::size_t packed = expire_packed(edit, now);
+  return packed + expire_loose(edit, now);
 }
 
 std::size_t expire_all_handled(Edit& edit, Rank now) {
-  const Document::Marks& marks = edit.document().marks();
+  const MarkSet::Marks& marks = edit.document().marks().all();
   std::size_t left = marks.size();
   for (const HandledMark& mark : marks) {
     if (!is_old(mark.rank, now)) continue;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "crdt/base/instant.h"
+#include "crdt/repository/cache_limits.h"
 #include "gossip/protocol/config.h"
 #include "node/core/admin_token.h"
 #include "slack/feature/settings.h"
@@ -41,6 +42,7 @@ struct ReplicaConfig {
   // finds it on any peer. 25 ms is below what a person notices; 0 replies at once.
   std::chrono::milliseconds reply_hold_max{25};
   RetentionConfig retention;
+  crdt::CacheLimits cache;
   bool slack_calls = false;  // Whether a bot token or OAuth is configured.
   slack::AppSettings app;
   // Looks up a time zone. See slack::FeatureContext::utc_offset().

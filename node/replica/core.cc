@@ -19,7 +19,8 @@ namespace node {
 
 ReplicaCore::ReplicaCore(ReplicaConfig settings, crdt::Rng& rng, crdt::Transaction& txn)
     : config(std::move(settings)),
-      repository([this](const crdt::Record& record) { on_insert(record); }, origin_of) {
+      repository([this](const crdt::Record& record) { on_insert(record); }, origin_of,
+                 config.cache) {
   crdt::Rng(rng).fill(secret_key_);
   while (self.value == 0) self.value = rng.next();
   if (crdt::planted(crdt::Bug::kIdPerStore)) self.value = config.letter;

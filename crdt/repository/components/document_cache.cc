@@ -1,76 +1,117 @@
 #include "crdt/repository/components/document_cache.h"
 
-#include <algorithm>
-#include <utility>
+#include <iterator>
 
 #include "crdt/base/check.h"
 #include "crdt/base/hash64.h"
+#include "crdt/repository/document_rows.h"
 
 namespace crdt {
 namespace {
 
-// A packed marker takes a third of the memory of a leaf. An empty document counts as one leaf, so
-// lookups of missing keys cannot grow the cache without bound.
-std::size_t size_in_leaves(const Document& document) {
-  const std::size_t marks = document.marks().size();
-  // Large values, such as the chunks of a picture, count as several leaves.
-  constexpr std::size_t kUsualLeafBytes = 512;
-  const std::size_t entries = document.leaf_count() + document.context().entries().size();
-  const std::size_t excess = std::max(document.octets() / kUsualLeafBytes, entries) - entries;
-  return 1 + document.leaf_count() - marks + marks / 3 + excess;
-}
+// The list node, the index node and the allocator's rounding. It also makes empty documents count.
+constexpr std::size_t kSlotOverheadBytes = 192;
 
-// A full cache evicts a new entry next unless it is used again, except for one entry in this many.
-// Most of the cache then stays useful when a cyclic workload does not fit; under LRU, none would.
-// This is the bimodal insertion policy of Qureshi, Jaleel, Patt, Steely and Emer, "Adaptive
+// A request often holds one document while it looks at another.
+constexpr std::size_t kSparedDocuments = 2;
+
+// A full unloaded segment admits only one new document in this many. Most of it then stays useful
+// when a cyclic workload does not fit; under LRU, none of it would. See Qureshi et al., "Adaptive
 // Insertion Policies for High Performance Caching", ISCA 2007.
-constexpr std::uint64_t kRetainOneIn = 32;
+constexpr std::uint64_t kAdmitOneIn = 8;
 
 }  // namespace
 
+std::vector<Leaf> DocumentCache::Slot::read_group(std::string_view name) {
+  Result<std::vector<Leaf>> leaves = read_document_group(*cache.txn_, key, name);
+  if (!leaves) throw UnreadableRow();
+  return *std::move(leaves);
+}
+
+std::vector<HandledMark> DocumentCache::Slot::read_marks() {
+  Result<std::vector<HandledMark>> marks = read_document_marks(*cache.txn_, key);
+  if (!marks) throw UnreadableRow();
+  return *std::move(marks);
+}
+
+DocumentCache::IndexKey DocumentCache::index_key(std::string_view key) {
+  return {hash64(key), key};
+}
+
+// One request looks its document up several times.
+bool DocumentCache::is_newest(const std::string& key) const {
+  return !recent_.slots.empty() && recent_.slots.back().key == key;
+}
+
 CachedDocument* DocumentCache::peek(const std::string& key) {
-  if (recent_ == slots_.end() || recent_->first != key) recent_ = slots_.find(key);
-  return recent_ == slots_.end() ? nullptr : &recent_->second.entry;
+  if (is_newest(key)) return &recent_.slots.back().entry;
+  const auto found = index_.find(index_key(key));
+  return found == index_.end() ? nullptr : &found->second->entry;
 }
 
 CachedDocument* DocumentCache::use(const std::string& key) {
-  const auto previous = recent_;
-  CachedDocument* entry = peek(key);
-  if (entry != nullptr && recent_ != previous) {
-    eviction_order_.splice(eviction_order_.end(), eviction_order_, recent_->second.position);
+  if (is_newest(key)) return &recent_.slots.back().entry;
+  const auto found = index_.find(index_key(key));
+  if (found == index_.end()) return nullptr;
+  const Position slot = found->second;
+  if (!recent_.slots.empty()) measure(recent_.slots.back());
+  move_to_end(slot, recent_);
+  trim();
+  return &slot->entry;
+}
+
+CachedDocument& DocumentCache::insert(const std::string& key, CachedDocument entry) {
+  if (!recent_.slots.empty()) measure(recent_.slots.back());
+  Slot& slot = recent_.slots.emplace_back(*this, key, std::move(entry));
+  CHECK(index_.emplace(index_key(slot.key), std::prev(recent_.slots.end())).second);
+  slot.segment = &recent_;
+  measure(slot);
+  trim();
+  return slot.entry;
+}
+
+void DocumentCache::erase(const std::string& key) { remove(index_.at(index_key(key))); }
+
+void DocumentCache::measure(Slot& slot) {
+  const std::size_t bytes = sizeof slot + kSlotOverheadBytes + slot.key.size() +
+                            slot.entry.document.memory_bytes() +
+                            slot.entry.previous.entries().capacity() * sizeof(VersionVector::Entry);
+  slot.segment->bytes += bytes - std::exchange(slot.bytes, bytes);
+}
+
+void DocumentCache::move_to_end(Position slot, Segment& to) {
+  Segment& from = *std::exchange(slot->segment, &to);
+  from.bytes -= slot->bytes;
+  to.bytes += slot->bytes;
+  to.slots.splice(to.slots.end(), from.slots, slot);
+}
+
+void DocumentCache::remove(Position slot) {
+  Segment& segment = *slot->segment;
+  segment.bytes -= slot->bytes;
+  index_.erase(index_key(slot->key));
+  segment.slots.erase(slot);
+}
+
+void DocumentCache::trim() {
+  while (recent_.bytes > limits_.recent_bytes && recent_.slots.size() > kSparedDocuments) {
+    const Position oldest = recent_.slots.begin();
+    oldest->entry.document.unload(*oldest);
+    measure(*oldest);
+    if (admits(*oldest)) {
+      oldest->admitted = true;
+      move_to_end(oldest, unloaded_);
+    } else {
+      remove(oldest);
+    }
   }
-  return entry;
+  while (unloaded_.bytes > limits_.unloaded_bytes) remove(unloaded_.slots.begin());
 }
 
-CachedDocument& DocumentCache::insert(const std::string& key, CachedDocument entry,
-                                      std::uint64_t salt) {
-  const bool retain = leaves_ <= leaves_max_ || (hash64(key) + salt) % kRetainOneIn == 0;
-  while (leaves_ > leaves_max_) remove(slots_.find(eviction_order_.front()));
-  const auto [slot, added] = slots_.try_emplace(key);
-  CHECK(added);
-  slot->second.entry = std::move(entry);
-  slot->second.position =
-      eviction_order_.insert(retain ? eviction_order_.end() : eviction_order_.begin(), key);
-  recent_ = slot;
-  update_size(key);
-  return slot->second.entry;
-}
-
-void DocumentCache::update_size(const std::string& key) {
-  const CachedDocument* entry = peek(key);
-  CHECK(entry != nullptr);
-  const std::size_t leaves = size_in_leaves(entry->document);
-  leaves_ += leaves - std::exchange(recent_->second.leaves, leaves);
-}
-
-void DocumentCache::erase(const std::string& key) { remove(slots_.find(key)); }
-
-void DocumentCache::remove(Slots::iterator slot) {
-  CHECK(slot != slots_.end());
-  if (recent_ == slot) recent_ = slots_.end();
-  leaves_ -= slot->second.leaves;
-  eviction_order_.erase(slot->second.position);
-  slots_.erase(slot);
+bool DocumentCache::admits(const Slot& slot) {
+  if (!slot.entry.document.has_entities()) return false;
+  return slot.admitted || unloaded_.bytes + slot.bytes <= limits_.unloaded_bytes ||
+         ++candidates_ % kAdmitOneIn == 0;
 }
 
 }  // namespace crdt

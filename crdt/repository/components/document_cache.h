@@ -1,7 +1,11 @@
-// A bounded cache of decoded documents.
+// A bounded cache of documents, in two segments.
 //
-// Sizes are counted in leaves. Eviction happens only at the start of insert(), so the cache can
-// exceed its capacity, and an entry stays valid until the next insert() or its own erase().
+// The recent segment holds documents in order of use. When it is full, its oldest document leaves.
+// If that document has entities, it is unloaded (crdt/document/document.h) and moves to the second
+// segment. A command on such a document reads only the rows of the entities that it names, so its
+// cost does not depend on the size of the document.
+//
+// Only use() and insert() unload or evict, and they spare the two most recently used documents.
 #pragma once
 
 #include <cstddef>
@@ -9,9 +13,15 @@
 #include <list>
 #include <map>
 #include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
 
 #include "crdt/document/document.h"
+#include "crdt/document/row_source.h"
 #include "crdt/document/version_vector.h"
+#include "crdt/repository/cache_limits.h"
+#include "crdt/repository/transaction.h"
 
 namespace crdt {
 
@@ -23,39 +33,66 @@ struct CachedDocument {
 
 class DocumentCache {
  public:
-  explicit DocumentCache(std::size_t leaves_max) : leaves_max_(leaves_max) {}
+  explicit DocumentCache(CacheLimits limits) : limits_(limits) {}
   DocumentCache(const DocumentCache&) = delete;
   DocumentCache& operator=(const DocumentCache&) = delete;
 
-  // Both return nullptr on a miss. use() also makes the entry the last to be evicted, unless the
-  // previous lookup was for the same key: one request looks its document up several times.
+  // Sets the transaction from which unloaded documents read their rows.
+  void read_from(Transaction& txn) { txn_ = &txn; }
+
+  // Both return nullptr on a miss. use() also makes the document the most recently used one.
   [[nodiscard]] CachedDocument* peek(const std::string& key);
   [[nodiscard]] CachedDocument* use(const std::string& key);
-
-  // `salt` varies which keys a full cache retains. REQUIRES !peek(key).
-  CachedDocument& insert(const std::string& key, CachedDocument entry, std::uint64_t salt);
-  // Must follow every change to a cached document. REQUIRES peek(key).
-  void update_size(const std::string& key);
-  // REQUIRES peek(key).
+  // Requires that `entry` matches the stored rows and that `key` is not cached.
+  CachedDocument& insert(const std::string& key, CachedDocument entry);
+  // Requires that `key` is cached.
   void erase(const std::string& key);
 
-  [[nodiscard]] std::size_t leaves() const { return leaves_; }
+  // Changes to the most recently used document count once another document is used.
+  [[nodiscard]] std::size_t recent_bytes() const { return recent_.bytes; }
+  [[nodiscard]] std::size_t unloaded_bytes() const { return unloaded_.bytes; }
 
  private:
-  struct Slot {
+  struct Segment;
+
+  struct Slot final : RowSource {
+    Slot(const DocumentCache& cache, std::string key, CachedDocument entry)
+        : cache(cache), key(std::move(key)), entry(std::move(entry)) {}
+
+    std::vector<Leaf> read_group(std::string_view name) override;
+    std::vector<HandledMark> read_marks() override;
+
+    const DocumentCache& cache;
+    const std::string key;
     CachedDocument entry;
-    std::size_t leaves = 0;
-    std::list<std::string>::iterator position;  // In eviction_order_.
+    Segment* segment = nullptr;
+    std::size_t bytes = 0;  // What `segment` counts for this slot.
+    bool admitted = false;  // It has been in the unloaded segment.
   };
-  using Slots = std::map<std::string, Slot>;
+  using Position = std::list<Slot>::iterator;
 
-  void remove(Slots::iterator slot);
+  struct Segment {
+    std::list<Slot> slots;  // The oldest is first.
+    std::size_t bytes = 0;
+  };
 
-  std::size_t leaves_max_;
-  std::size_t leaves_ = 0;
-  Slots slots_;
-  Slots::iterator recent_ = slots_.end();  // The result of the last lookup.
-  std::list<std::string> eviction_order_;  // The front is evicted first.
+  // Keys share long prefixes, so the index compares their hashes first.
+  using IndexKey = std::pair<std::uint64_t, std::string_view>;
+
+  [[nodiscard]] static IndexKey index_key(std::string_view key);
+  [[nodiscard]] bool is_newest(const std::string& key) const;
+  static void measure(Slot& slot);
+  static void move_to_end(Position slot, Segment& to);
+  void remove(Position slot);
+  void trim();
+  [[nodiscard]] bool admits(const Slot& slot);
+
+  CacheLimits limits_;
+  Transaction* txn_ = nullptr;
+  Segment recent_;
+  Segment unloaded_;
+  std::map<IndexKey, Position> index_;
+  std::uint64_t candidates_ = 0;  // Documents that found the unloaded segment full.
 };
 
 }  // namespace crdt

@@ -9,24 +9,34 @@
 
 namespace crdt {
 
+const CachedDocument* DocumentStore::fully_cached(const std::string& key) {
+  const CachedDocument* entry = cached(key);
+  return entry != nullptr && entry->document.fully_loaded() ? entry : nullptr;
+}
+
+// A partly unloaded document cannot be evicted here, because a caller may hold a pointer to it.
+Error DocumentStore::report_corrupt(Transaction& txn, const std::string& key) {
+  if (cached(key) != fully_cached(key)) throw UnreadableRow();
+  return corruption_.report_document(txn, key);
+}
+
 Result<LoadedDocument> DocumentStore::read(Transaction& txn, const std::string& key) {
-  if (corruption_.is_unreadable(key)) return corruption_.report_document(txn, key);
+  if (corruption_.is_unreadable(key)) return report_corrupt(txn, key);
   Result<LoadedDocument> loaded = read_document(txn, key);
-  if (!loaded) return corruption_.report_document(txn, key);
+  if (!loaded) return report_corrupt(txn, key);
   return loaded;
 }
 
-Result<CachedDocument*> DocumentStore::load(Transaction& txn, const std::string& key,
-                                            std::uint64_t salt) {
+Result<CachedDocument*> DocumentStore::load(Transaction& txn, const std::string& key) {
   CHECK(keyspace::valid_document_key(key));
   if (CachedDocument* entry = cache_.use(key)) return entry;
   Result<LoadedDocument> loaded = read(txn, key);
   if (!loaded) return loaded.error();
-  return &cache_.insert(key, {std::move(loaded->document), loaded->seq, {}}, salt);
+  return &cache_.insert(key, {std::move(loaded->document), loaded->seq, {}});
 }
 
 Result<Document> DocumentStore::copy(Transaction& txn, const std::string& key) {
-  if (const CachedDocument* entry = cached(key)) return entry->document;
+  if (const CachedDocument* entry = fully_cached(key)) return entry->document;
   Result<LoadedDocument> loaded = read(txn, key);
   if (!loaded) return loaded.error();
   return std::move(loaded->document);
@@ -34,7 +44,7 @@ Result<Document> DocumentStore::copy(Transaction& txn, const std::string& key) {
 
 Result<Fragment> DocumentStore::fragment(Transaction& txn, const std::string& key,
                                          const VersionVector& asker) {
-  if (const CachedDocument* entry = cached(key)) return entry->document.fragment(asker);
+  if (const CachedDocument* entry = fully_cached(key)) return entry->document.fragment(asker);
   const Result<LoadedDocument> loaded = read(txn, key);
   if (!loaded) return loaded.error();
   return loaded->document.fragment(asker);
@@ -57,12 +67,12 @@ Result<std::uint64_t> DocumentStore::last_seq(Transaction& txn, const std::strin
 
 Result<LoadedDocument> DocumentStore::verify(Transaction& txn, const std::string& key) {
   Result<LoadedDocument> loaded = read_document(txn, key);
-  if (const CachedDocument* entry = cached(key); !loaded && entry != nullptr) {
+  if (const CachedDocument* entry = fully_cached(key); !loaded && entry != nullptr) {
     replace_document(txn, key, entry->document, entry->seq);
     corruption_.document_restored_from_cache(key);
     loaded = read_document(txn, key);
   }
-  if (!loaded) return corruption_.report_document(txn, key);
+  if (!loaded) return report_corrupt(txn, key);
   return loaded;
 }
 
@@ -83,11 +93,11 @@ std::vector<std::string> DocumentStore::keys(Transaction& txn, std::string_view 
 Result<void> DocumentStore::scan(Transaction& txn, const Visitor& visit) {
   Bytes from = keyspace::documents();
   while (const std::optional<std::string> key = first_document_key(txn, from)) {
-    if (const CachedDocument* entry = cached(*key)) {
+    if (const CachedDocument* entry = fully_cached(*key)) {
       visit(*key, entry->document);
     } else {
       const Result<LoadedDocument> loaded = read_document(txn, *key);
-      if (!loaded) return corruption_.report_document(txn, *key);
+      if (!loaded) return report_corrupt(txn, *key);
       visit(*key, loaded->document);
     }
     from = keyspace::document_end(*key);
@@ -121,7 +131,6 @@ bool DocumentStore::apply(Transaction& txn, const std::string& key, CachedDocume
   const auto before = document.empty() ? std::nullopt : std::optional(document_hash(key, document));
   Touched touched;
   if (document.apply(delta, &touched) != Applied::kApplied) return false;
-  cache_.update_size(key);
   entry.seq = seq;
   if (own) entry.previous = document.context();
   digest_.update(keyspace::document_begin(key), before, document_hash(key, document));
@@ -134,7 +143,6 @@ void DocumentStore::replace(Transaction& txn, const std::string& key, CachedDocu
   digest_.update(keyspace::document_begin(key), document_hash(key, entry.document),
                  document_hash(key, document));
   entry = {std::move(document), seq, {}};
-  cache_.update_size(key);
   replace_document(txn, key, entry.document, seq);
 }
 

@@ -1,6 +1,7 @@
 // Reads and writes documents through the cache, and keeps the digest in step.
 //
 // A missing document reads as an empty one. A corrupt document is reported and reads as an error.
+// If the corrupt document is cached and partly unloaded, the read throws UnreadableRow instead.
 // Only load() adds to the cache. A parameter `seq` is the log row that will record the write.
 #pragma once
 
@@ -30,12 +31,14 @@ class DocumentStore {
   using Visitor = std::function<void(const std::string& key, const Document& document)>;
   using VersionVisitor = std::function<void(BytesView key, const VersionVector* version)>;
 
-  DocumentStore(CorruptionTracker& corruption, DigestTracker& digest, std::size_t cached_leaves_max)
-      : corruption_(corruption), digest_(digest), cache_(cached_leaves_max) {}
+  DocumentStore(CorruptionTracker& corruption, DigestTracker& digest, CacheLimits limits)
+      : corruption_(corruption), digest_(digest), cache_(limits) {}
 
-  // The result is valid until the next load(). `salt` is passed to DocumentCache::insert().
-  [[nodiscard]] Result<CachedDocument*> load(Transaction& txn, const std::string& key,
-                                             std::uint64_t salt);
+  // Sets the transaction from which cached documents read the rows that they have unloaded.
+  void read_from(Transaction& txn) { cache_.read_from(txn); }
+
+  // The result is valid until the next load().
+  [[nodiscard]] Result<CachedDocument*> load(Transaction& txn, const std::string& key);
   // Returns nullptr if the document is not cached.
   [[nodiscard]] const CachedDocument* cached(const std::string& key) { return cache_.peek(key); }
   // REQUIRES cached(key).
@@ -75,7 +78,10 @@ class DocumentStore {
                                  const StoredDocument& stored, std::uint64_t seq);
 
  private:
+  // Returns nullptr unless the document is cached and fully loaded.
+  const CachedDocument* fully_cached(const std::string& key);
   Result<LoadedDocument> read(Transaction& txn, const std::string& key);
+  Error report_corrupt(Transaction& txn, const std::string& key);
 
   CorruptionTracker& corruption_;
   DigestTracker& digest_;

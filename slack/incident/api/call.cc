@@ -37,7 +37,7 @@ ApiResult<LoadedIncident> open_incident(const ApiRequest& call, std::string_view
   if (!incident) return incident;
   // A purged incident leaves bookkeeping behind. A withdrawn one can still be restored by `undo`.
   const crdt::Document& document = incident->document;
-  if (document.cores().empty() && document.at(FieldId{FieldKind::kDeclared}.path()).empty())
+  if (!document.has_entities() && document.at(FieldId{FieldKind::kDeclared}.path()).empty())
     return missing;
   if (!may_see(call.request.caller, incident->summary, call.context.settings())) return missing;
   return incident;

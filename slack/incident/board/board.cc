@@ -69,7 +69,7 @@ std::optional<BoardState> ChannelBoard::read(FeatureContext& context) {
   const bool recent =
       std::max(last_request_time(**tasks), state.record.invited) > state.goal.now - kRecent;
   state.goal.wants_board = incident.channel && !incident.direct && !state.goal.obsolete &&
-                           (incident.declared || !(*tasks)->cores().empty()) &&
+                           (incident.declared || (*tasks)->has_entities()) &&
                            (recent || !state.record.retired.empty());
   return state;
 }

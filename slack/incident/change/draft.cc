@@ -127,7 +127,7 @@ std::string Draft::remark_on_replaced(const FieldId& id, const Field& before,
 bool Draft::add_task(const std::string& id, const std::string& markup, std::string_view playbook) {
   if (!has_room(markup, true)) return false;
   const std::uint32_t last =
-      added_.empty() ? read_minted(document(), id).number_max : added_.back()->core.number;
+      added_.empty() ? highest_task_number(document()) : added_.back()->core.number;
   if (last >= kTaskNumberMax) {
     refuse({"This channel has no task numbers left."});
     return false;

@@ -45,8 +45,8 @@ std::vector<crdt::Dot> copy_fields(const crdt::Document& source, crdt::Edit& edi
       edit.write_ranked(leaf.path, leaf.value, leaf.rank, leaf.stamp);
     }
   }
-  const std::uint32_t number = read_minted(source, "").number_max;
-  if (number > read_minted(target, "").number_max) edit.write(kNumberPath, std::to_string(number));
+  const std::uint32_t number = highest_task_number(source);
+  if (number > highest_task_number(target)) edit.write(kNumberPath, std::to_string(number));
   return kept;
 }
 

@@ -121,9 +121,7 @@ std::string value_of(const crdt::Document& document, const FieldId& id, const cr
 
 std::vector<Conflict> find_conflicts(const crdt::Document& document, std::string_view prefix) {
   std::vector<Conflict> conflicts;
-  const auto& groups = document.groups();
-  for (auto group = groups.lower_bound(prefix);
-       group != groups.end() && group->first.starts_with(prefix); ++group) {
+  for (const auto* group : document.groups_starting_with(prefix)) {
     const crdt::Document::Group& leaves = group->second;
     for (std::size_t i = 1; i < leaves.size(); ++i) {
       const std::string& path = leaves[i].path;

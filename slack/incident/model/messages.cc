@@ -52,9 +52,7 @@ bool is_tracked(const crdt::Document& document, std::string_view ts) {
 
 std::vector<TrackedMessage> read_messages(const crdt::Document& document) {
   std::vector<TrackedMessage> messages;
-  const auto& groups = document.groups();
-  for (auto group = groups.lower_bound("m/");
-       group != groups.end() && group->first.starts_with("m/"); ++group) {
+  for (const auto* group : document.groups_starting_with("m/")) {
     const std::string ts = group->first.substr(2);
     const crdt::Leaf* task = document.winner(task_request_path(ts));
     messages.push_back(

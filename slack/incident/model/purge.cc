@@ -37,9 +37,11 @@ void for_each_content_field(const crdt::Document& document, Visit visit) {
 
 std::optional<crdt::WallTime> newest_content(const crdt::Document& document) {
   std::optional<crdt::WallTime> newest;
-  for (const crdt::Document::Core& leaf : document.cores()) {
-    const auto core = decode_core(leaf.value);
-    if (core) newest = std::max(newest, std::optional(crdt::WallTime(core->created)));
+  for (const auto& [name, leaves] : document.groups()) {
+    for (const crdt::Leaf& leaf : leaves) {
+      const auto core = crdt::is_core(leaf) ? decode_core(leaf.value) : std::nullopt;
+      if (core) newest = std::max(newest, std::optional(crdt::WallTime(core->created)));
+    }
   }
   for_each_content_field(document, [&](const std::string&, crdt::WallTime time) {
     newest = std::max(newest, std::optional(time));
@@ -49,7 +51,7 @@ std::optional<crdt::WallTime> newest_content(const crdt::Document& document) {
 
 std::size_t purge_incident(crdt::Edit& edit, crdt::WallTime before) {
   const crdt::Document& document = edit.document();
-  const std::uint32_t number_max = read_minted(document, "").number_max;
+  const std::uint32_t number_max = highest_task_number(document);
   std::size_t purged = 0;
   for (const std::string& path : crdt::orphans(document, kTask)) edit.remove(path);
   for (const crdt::Bytes& id : crdt::entities(document, kTask)) {

@@ -14,8 +14,7 @@
 namespace slack::incident {
 namespace {
 
-constexpr std::string_view kTasksFirst = "t/";  // Every task's group begins with it,
-constexpr std::string_view kTasksPast = "t0";   // and comes before this: '0' follows '/'.
+constexpr std::string_view kTasksFirst = "t/";  // Every task's group begins with this.
 constexpr std::string_view kCore = "/core";
 constexpr std::size_t kIdCharsMin =
     4;  // Shorter ones would often need one more with the next task.
@@ -163,22 +162,6 @@ Stored stored_in(const crdt::Document::Groups::value_type& group) {
   return {std::string_view(group.first).substr(kTasksFirst.size()), &group.second};
 }
 
-// Calls `visit` for every task in the order of ids, whether it has a core or not. Nearly all groups
-// of a document are tasks, so their first and last are found from its ends: a search would read
-// names all over it.
-template <class Visit>
-void for_each_stored(const crdt::Document& document, Visit visit) {
-  const crdt::Document::Groups& groups = document.groups();
-  auto first = groups.begin();
-  auto last = groups.end();
-  const auto name = [](auto group) { return std::string_view(group->first); };
-  while (first != last && name(first) < kTasksFirst) ++first;
-  while (first != last && name(std::prev(last)) >= kTasksPast) --last;
-  for (; first != last; ++first) {
-    if (is_task(first->first)) visit(stored_in(*first));
-  }
-}
-
 // False where its core does not decode.
 bool read_task(const crdt::Document& document, const Stored& stored, Task& task) {
   bool exists = false;
@@ -323,31 +306,31 @@ TaskList read_tasks(const crdt::Document& document) {
   TaskList list;
   list.number_max = noted_max(document);
   list.tasks.reserve(kTasksExpected);
-  for_each_stored(document, [&](const Stored& stored) {
+  for (const auto* group : document.groups_starting_with(kTasksFirst)) {
+    if (!is_task(group->first)) continue;
+    const Stored stored = stored_in(*group);
     Task task{.id = stored.id};
-    if (!read_task(document, stored, task)) return;
+    if (!read_task(document, stored, task)) continue;
     list.number_max = std::max(list.number_max, number_max(task));
     list.tasks.push_back(std::move(task));
-  });
+  }
   sort_tasks(list.tasks);
   mark_lettered(list.tasks);
   return list;
 }
 
 TaskList read_tasks_called(const crdt::Document& document, std::span<const TaskRef> refs) {
-  std::vector<crdt::Document::Groups::const_iterator> called;
-  for (const crdt::Document::Core& core : document.cores()) {
-    std::string_view value = core.value;
-    const auto number = take_number<std::uint32_t>(value);
-    const auto names = [&](const TaskRef& ref) { return ref.number == number; };
-    if (std::any_of(refs.begin(), refs.end(), names) && is_task(core.group->first)) {
-      called.push_back(core.group);
+  std::vector<const crdt::Document::NamedGroup*> called;
+  for (const TaskRef& ref : refs) {
+    for (const auto* group : document.entities_numbered(ref.number, ref.number)) {
+      if (is_task(group->first)) called.push_back(group);
     }
   }
   std::sort(called.begin(), called.end(),
-            [](const auto& a, const auto& b) { return a->first < b->first; });
+            [](const auto* a, const auto* b) { return a->first < b->first; });
+  called.erase(std::unique(called.begin(), called.end()), called.end());
   TaskList list;
-  for (const auto& group : called) {
+  for (const auto* group : called) {
     const Stored stored = stored_in(*group);
     Task& task = list.tasks.emplace_back(Task{.id = stored.id});
     // One task that has this number and no other: what its label needs is in its own core.
@@ -374,15 +357,15 @@ std::optional<Task> find_task(const crdt::Document& document, std::string_view i
   return std::nullopt;
 }
 
-Minted read_minted(const crdt::Document& document, std::string_view id) {
-  Minted minted{noted_max(document), false};
-  for (const crdt::Document::Core& stored : document.cores()) {
-    const auto core = decode_core(stored.value);
-    if (!core || !is_task(stored.group->first)) continue;
-    minted.number_max = std::max(minted.number_max, core->number);
-    if (stored_in(*stored.group).id == id) minted.exists = true;
+std::uint32_t highest_task_number(const crdt::Document& document) {
+  std::uint32_t highest = noted_max(document);
+  for (const auto* group : document.entities_numbered(highest + 1, kTaskNumberMax)) {
+    if (!is_task(group->first)) continue;
+    for (const crdt::Leaf& leaf : document.at(group->first + std::string(kCore))) {
+      if (const auto core = decode_core(leaf.value)) highest = std::max(highest, core->number);
+    }
   }
-  return minted;
+  return highest;
 }
 
 }  // namespace slack::incident

@@ -52,8 +52,8 @@ struct Core {
   auto operator<=>(const Core&) const = default;
 };
 
-// As text, so that records can show it: "7b 1531420618", and "7b! 1531420618" where split. A
-// std::string holds that in place, so the walk over all tasks for one number follows no pointer.
+// As text, so that records can show it: "7b 1531420618", and "7b! 1531420618" where split.
+// The document indexes tasks by the leading number (crdt/document/entity_index.h).
 [[nodiscard]] std::string encode(const Core& core);
 [[nodiscard]] std::optional<Core> decode_core(std::string_view bytes);
 
@@ -109,13 +109,8 @@ struct TaskList {
 [[nodiscard]] TaskList read_tasks_called(const crdt::Document& document,
                                          std::span<const TaskRef> refs);
 
-struct Minted {
-  std::uint32_t number_max = 0;  // The greatest number ever minted.
-  bool exists = false;           // The task that was asked for.
-};
-
-// What an add has to know, without reading more than cores.
-[[nodiscard]] Minted read_minted(const crdt::Document& document, std::string_view id);
+// Returns the highest number that a task of the document has ever had.
+[[nodiscard]] std::uint32_t highest_task_number(const crdt::Document& document);
 
 // Returns the task with this id, if it exists.
 [[nodiscard]] std::optional<Task> find_task(const crdt::Document& document, std::string_view id);

@@ -216,8 +216,10 @@ TEST(Edit, KeepsTheRankAndAuthorThatARestoreHandsIn) {
 
 std::vector<std::string> cores_of(const Document& document) {
   std::vector<std::string> cores;
-  for (const Document::Core& core : document.cores()) {
-    cores.push_back(core.group->first + " " + core.value);
+  for (const auto* group : document.entities_numbered(0, 9)) {
+    for (const crdt::Leaf& core : document.at(group->first + "/core")) {
+      cores.push_back(group->first + " " + core.value);
+    }
   }
   std::sort(cores.begin(), cores.end());
   return cores;

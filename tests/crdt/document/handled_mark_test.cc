@@ -119,10 +119,10 @@ RC_GTEST_PROP(HandledMarkLaw, IsFoundWhereverIdsGather, ()) {
   const RequestId wanted = marks.empty() || *rc::gen::arbitrary<bool>()
                                ? draw_id()
                                : (*rc::gen::elementOf(marks)).request;
-  RC_ASSERT(document.marks_from(wanted) == document.marks().lower_bound(wanted));
+  RC_ASSERT(document.marks().lower_bound(wanted) == document.marks().all().lower_bound(wanted));
   const auto same = std::count_if(marks.begin(), marks.end(),
                                   [&](const HandledMark& mark) { return mark.request == wanted; });
-  RC_ASSERT(static_cast<std::ptrdiff_t>(document.marks_of(wanted).size()) == same);
+  RC_ASSERT(static_cast<std::ptrdiff_t>(document.marks().of(wanted).size()) == same);
 }
 
 TEST(HandledMark, LeavesThatDifferAreMarksThatDiffer) {
@@ -135,7 +135,7 @@ TEST(HandledMark, LeavesThatDifferAreMarksThatDiffer) {
 TEST(HandledMark, WhatCannotBePackedStaysALeaf) {
   for (const Leaf& misfit : misfits()) EXPECT_FALSE(crdt::pack(misfit)) << misfit.path;
   const Document document = document_of(misfits());
-  EXPECT_THAT(document.marks(), IsEmpty());
+  EXPECT_THAT(document.marks().all(), IsEmpty());
   EXPECT_EQ(document.leaf_count(), misfits().size());
   for (const Leaf& misfit : misfits()) EXPECT_FALSE(document.at(misfit.path).empty());
 }
@@ -143,7 +143,7 @@ TEST(HandledMark, WhatCannotBePackedStaysALeaf) {
 TEST(HandledMark, AMarkThatCannotBePackedIsFoundLikeEveryOther) {
   for (std::size_t i = 0; i < 3; ++i) {
     const Document document = document_of({misfits()[i], mark_leaf()});
-    EXPECT_THAT(document.marks(), SizeIs(1));
+    EXPECT_THAT(document.marks().all(), SizeIs(1));
     EXPECT_THAT(crdt::handled_marks(document, kRequest), SizeIs(2)) << i;
     const Document alone = document_of({misfits()[i]});
     EXPECT_TRUE(crdt::is_handled(alone, kRequest)) << i;
@@ -210,11 +210,12 @@ TEST(HandledMark, AStoredMarkIsReadWholeOrNotAtAll) {
 TEST(HandledMark, ADocumentFindsEachMarkByItsDot) {
   const Document document = document_of({mark_leaf(), misfits()[1], mark_leaf()});
   ASSERT_EQ(document.marks().size(), 2U);
-  for (const HandledMark& mark : document.marks()) EXPECT_EQ(*document.mark(mark.dot), mark);
+  for (const HandledMark& mark : document.marks().all())
+    EXPECT_EQ(document.marks().find(mark.dot), mark);
   for (const auto& [name, group] : document.groups()) {
-    for (const Leaf& leaf : group) EXPECT_EQ(document.mark(leaf.dot), nullptr);
+    for (const Leaf& leaf : group) EXPECT_EQ(document.marks().find(leaf.dot), std::nullopt);
   }
-  EXPECT_EQ(document.mark({crdt::ReplicaId{77}, 1}), nullptr);
+  EXPECT_EQ(document.marks().find({crdt::ReplicaId{77}, 1}), std::nullopt);
 }
 
 // --- one state, several ways to it ---------------------------------------------------------------
@@ -228,7 +229,7 @@ Document stored_and_read(const Document& document) {
     std::move(group->begin(), group->end(), std::back_inserter(leaves));
   }
   std::vector<HandledMark> marks;
-  for (const HandledMark& stored : document.marks()) {
+  for (const HandledMark& stored : document.marks().all()) {
     const auto mark = crdt::decode_mark(crdt::encode(stored));
     EXPECT_TRUE(mark);
     marks.push_back(*mark);

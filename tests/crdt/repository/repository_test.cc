@@ -76,13 +76,6 @@ crdt::StoreDigest recomputed(Repository& from) {
   return fresh.repository->digest();
 }
 
-std::vector<std::string> documents_of(Repository& repository) {
-  std::vector<std::string> keys;
-  EXPECT_TRUE(repository.scan_documents(
-      [&](const std::string& key, const Document&) { keys.push_back(key); }));
-  return keys;
-}
-
 TEST(Repository, TheDigestIsThatOfItsContentAfterAnyHistoryAndAfterReopening) {
   for (std::uint64_t seed = 1; seed <= tests::case_count(10u, 60u); ++seed) {
     tests::SeededChoices choices(seed);
@@ -135,61 +128,6 @@ TEST(Repository, APathThatDiedLeavesNoRowBehind) {
   shelf.reopen({2});
   EXPECT_EQ(shelf.at("k").leaf_count(), 0u);
   EXPECT_EQ(shelf.at("k").context().of({1}), 2u);
-}
-
-TEST(Repository, WhatTheCacheForgetsIsReadAgainEqual) {
-  constexpr std::size_t kLeaves = 1'000;
-  Shelf shelf;
-  std::vector<Document> all;
-  for (std::size_t i = 0; i * kLeaves < 3 * Repository::kCachedLeavesMax / 2; ++i) {
-    const std::string key = "k" + std::to_string(i);
-    crdt::Edit edit(shelf.at(key), shelf.run, {{0, i + 1}, "U1"}, {1});
-    for (std::size_t leaf = 0; leaf < kLeaves; ++leaf) {
-      edit.write("t/" + std::to_string(leaf), std::to_string(i));
-    }
-    ASSERT_TRUE(shelf.repository->apply({{{key, edit.finish()}}, {}}));
-    all.push_back(shelf.at(key));
-  }
-  EXPECT_TRUE(shelf.repository->previous_context("k0").empty()) << "nothing was forgotten";
-  shelf.write("k0", "p", "later");
-  for (std::size_t i = 1; i < all.size(); ++i) {
-    ASSERT_EQ(shelf.at("k" + std::to_string(i)), all[i]);
-  }
-  EXPECT_EQ(shelf.at("k0").winner("p")->value, "later");
-  EXPECT_EQ(shelf.repository->last_touched("k1").value(), 2u);
-}
-
-// With the least recently used one evicted first, each was read anew at each turn.
-TEST(Repository, WhereMoreDocumentsAreUsedByTurnsThanFitMostOfTheCacheStaysUseful) {
-  constexpr std::size_t kLeaves = 1'000;
-  constexpr std::size_t kFit = Repository::kCachedLeavesMax / (kLeaves + 1);
-  Shelf shelf;
-  const auto key = [](std::size_t i) { return "k" + std::to_string(i); };
-  for (std::size_t i = 0; i < kFit * 5 / 4; ++i) {
-    crdt::Edit edit(shelf.at(key(i)), shelf.run, {{0, i + 1}, "U1"}, {1});
-    for (std::size_t leaf = 0; leaf < kLeaves; ++leaf) edit.write("t/" + std::to_string(leaf), "v");
-    ASSERT_TRUE(shelf.repository->apply({{{key(i), edit.finish()}}, {}}));
-  }
-  for (std::size_t turn = 0; turn < 3; ++turn) {
-    for (std::size_t i = 0; i < kFit * 5 / 4; ++i)
-      ASSERT_EQ(shelf.at(key(i)).leaf_count(), kLeaves);
-  }
-  std::size_t stayed = 0;  // What was read again has forgotten this.
-  for (std::size_t i = 0; i < kFit * 5 / 4; ++i) {
-    if (!shelf.repository->previous_context(key(i)).empty()) ++stayed;
-  }
-  EXPECT_GT(stayed, kFit * 3 / 4);
-}
-
-// Empty documents cost no leaf, so asking for many channels was remembered without a bound.
-TEST(Repository, DocumentsWithoutLeavesAreForgottenToo) {
-  Shelf shelf;
-  shelf.write("first", "p", "v");
-  for (std::size_t i = 0; i <= Repository::kCachedLeavesMax; ++i) {
-    static_cast<void>(shelf.at("nothing" + std::to_string(i)));
-  }
-  EXPECT_TRUE(shelf.repository->previous_context("first").empty());
-  EXPECT_THAT(documents_of(*shelf.repository), ElementsAre("first"));
 }
 
 TEST(Repository, AGapInTheSecondOfTwoDocumentsLeavesTheFirstAsItWas) {

@@ -149,7 +149,8 @@ class Run {
     const auto unnamed = [&](const Document& document) {
       Document::Groups groups = document.groups();
       for (const std::string& name : touched.groups) groups.erase(name);
-      std::vector<crdt::HandledMark> marks(document.marks().begin(), document.marks().end());
+      std::vector<crdt::HandledMark> marks(document.marks().all().begin(),
+                                           document.marks().all().end());
       std::erase_if(marks, [&](const crdt::HandledMark& mark) {
         return std::binary_search(touched.marks.begin(), touched.marks.end(), mark.dot);
       });

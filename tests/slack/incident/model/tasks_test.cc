@@ -114,15 +114,9 @@ RC_GTEST_PROP(ReadTasks, FindsByNumberWhatTheWholeListFinds, ()) {
   }
 }
 
-RC_GTEST_PROP(ReadTasks, KnowsFromCoresAloneWhatAnAddAsks, ()) {
+RC_GTEST_PROP(ReadTasks, FindsTheHighestNumberWithoutReadingEveryTask, ()) {
   const crdt::Document document = random_tasks();
-  const TaskList whole = read_tasks(document);
-  for (const std::string_view id : {"aa", "aa-1", "bb", "cc"}) {
-    const Minted minted = read_minted(document, id);
-    RC_ASSERT(minted.number_max == whole.number_max);
-    RC_ASSERT(minted.exists == std::any_of(whole.tasks.begin(), whole.tasks.end(),
-                                           [&](const Task& task) { return task.id == id; }));
-  }
+  RC_ASSERT(highest_task_number(document) == read_tasks(document).number_max);
 }
 
 TEST(ReadTasks, KeepsTheGreatestNumberThoughItsTaskIsPurged) {

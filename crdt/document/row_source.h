@@ -1,0 +1,31 @@
+// The stored rows of one document, from which a Document reads back what it has unloaded.
+#pragma once
+
+#include <stdexcept>
+#include <string_view>
+#include <vector>
+
+#include "crdt/document/handled_mark.h"
+#include "crdt/document/leaf.h"
+
+namespace crdt {
+
+// Thrown when a row that a document has unloaded is missing or corrupt. Nothing may continue with
+// an incomplete document, so the catcher must discard the transaction and the Repository.
+class UnreadableRow : public std::runtime_error {
+ public:
+  UnreadableRow() : std::runtime_error("a row of a cached document is missing or corrupt") {}
+};
+
+// Both methods throw UnreadableRow.
+class RowSource {
+ public:
+  virtual ~RowSource() = default;
+
+  // Returns the leaves of a group, in any order.
+  [[nodiscard]] virtual std::vector<Leaf> read_group(std::string_view name) = 0;
+  // Returns all packed marks, in any order.
+  [[nodiscard]] virtual std::vector<HandledMark> read_marks() = 0;
+};
+
+}  // namespace crdt
