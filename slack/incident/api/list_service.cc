@@ -45,8 +45,14 @@ std::optional<crdt::Instant> ListService::update_index(bool urgent) {
   if (!next_slice_) next_slice_ = now + (has_run_ ? kIndexEvery : kFirstIndexSliceAfter);
   if (!urgent && now < *next_slice_) return next_slice_;
   has_run_ = true;
+  if (!round_end_) round_end_ = context_.log_head();
   if (!index_.advance(kIncidentsPerIndexSlice)) paused_until_ = now + kRepairWait;
-  if (index_.covers(context_.log_head())) return next_slice_ = std::nullopt;
+  if (index_.covers(*round_end_)) {
+    round_end_.reset();
+    if (index_.covers(context_.log_head())) return next_slice_ = std::nullopt;
+    // Chasing the end of a growing log would read a whole incident for every command.
+    if (!urgent) return next_slice_ = now + kIndexEvery;
+  }
   return next_slice_ = waiting_.empty() ? now + kSlicePause : now;
 }
 

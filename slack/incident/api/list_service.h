@@ -39,7 +39,8 @@ class ListService {
   SettingsCache& settings_;
   IncidentIndex index_{context_};
   std::deque<Waiting> waiting_;
-  std::optional<crdt::Instant> next_slice_;            // Set while the index is behind the log.
+  std::optional<crdt::Instant> next_slice_;  // Set while the index is behind the log.
+  std::optional<std::uint64_t> round_end_;   // The end of the log when the current round began.
   crdt::Instant paused_until_ = crdt::Instant::min();  // The index waits for a repair.
   bool has_run_ = false;
 };

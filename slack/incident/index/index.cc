@@ -25,8 +25,11 @@ struct IndexMark {
   std::uint64_t version = 0;
   std::string entry_key;  // Empty if the incident is not listed.
   std::uint64_t entry_hash = 0;
+  std::uint64_t log_row = 0;  // The end of the log when the incident was indexed.
 
-  static auto fields(auto& self) { return std::tie(self.version, self.entry_key, self.entry_hash); }
+  static auto fields(auto& self) {
+    return std::tie(self.version, self.entry_key, self.entry_hash, self.log_row);
+  }
 };
 
 // Raise the leading number when the rows' format or meaning changes.
@@ -106,14 +109,15 @@ crdt::Result<void> IncidentIndex::follow_log(std::size_t count, const StatusSet&
   });
   if (!read) return read.error();
   for (const ChannelId& id : changed) {
-    if (const auto indexed = reindex(id, statuses); !indexed) return indexed.error();
+    if (const auto indexed = reindex(id, last, statuses); !indexed) return indexed.error();
     if (state().clearing) return {};
   }
   state().log_row = last;
   return {};
 }
 
-crdt::Result<void> IncidentIndex::reindex(const ChannelId& id, const StatusSet& statuses) {
+crdt::Result<void> IncidentIndex::reindex(const ChannelId& id, std::uint64_t log_row,
+                                          const StatusSet& statuses) {
   const crdt::LocalRows rows = context_.local_rows();
   const std::string mark_key = 'k' + id.name();
   const auto stored = rows.get(mark_key);
@@ -122,6 +126,8 @@ crdt::Result<void> IncidentIndex::reindex(const ChannelId& id, const StatusSet& 
     return {};
   }
   const auto before = unpack<IndexMark>(stored->value_or(""));
+  // A busy incident appears all over a backlog. Reading it once covers all those rows.
+  if (before.log_row >= log_row) return {};
   const auto version = incident_version(context_, id);
   if (!version) return version.error();
   if (*stored && before.version == *version) return {};
@@ -136,6 +142,7 @@ crdt::Result<void> IncidentIndex::reindex(const ChannelId& id, const StatusSet& 
     mark = {*version, entry_key_of(id, summary), crdt::hash64(value)};
     rows.put(mark.entry_key, std::move(value));
   }
+  mark.log_row = context_.log_head();
   if (!before.entry_key.empty() && before.entry_key != mark.entry_key) rows.erase(before.entry_key);
   rows.put(mark_key, pack(mark));
   state().digest ^= before.entry_hash ^ mark.entry_hash;

@@ -65,7 +65,9 @@ class IncidentIndex {
   void start_over() { state_ = State{.clearing = true}; }
   void clear_some();
   [[nodiscard]] crdt::Result<void> follow_log(std::size_t count, const StatusSet& statuses);
-  [[nodiscard]] crdt::Result<void> reindex(const ChannelId& id, const StatusSet& statuses);
+  // Makes the incident's entry reflect the log at least up to `log_row`.
+  [[nodiscard]] crdt::Result<void> reindex(const ChannelId& id, std::uint64_t log_row,
+                                           const StatusSet& statuses);
 
   FeatureContext& context_;
   SettingsCache settings_;
