@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "crdt/base/check.h"
 #include "gossip/peer/peer.h"
 
 namespace simulation {
@@ -32,7 +33,14 @@ LinkTap::Out LinkTap::bytes(bool from_dialler, crdt::BytesView bytes) {
   End& from = from_dialler ? dialler_ : accepter_;
   End& to = from_dialler ? accepter_ : dialler_;
   auto received = from.channel.receive(bytes);
-  if (!received) return {};  // It answers a handshake that was altered on its way: nothing passes.
+  if (!received) {
+    // Network faults apply after the tap, so it reads exactly what a peer sent. Only a handshake
+    // can fail, when the peer answers a corrupted or replayed message. The remote key is set when
+    // the handshake completes, even within this call, and remains set after an error.
+    const bool was_established = from.channel.remote_static().has_value();
+    CHECK(!was_established);
+    return {};
+  }
   for (const crdt::Bytes& frame : received->frames) {
     to.waiting.push_back(pass_(from_dialler, frame));
   }
