@@ -26,6 +26,11 @@ std::string to_line(const Envelope& envelope) {
 
 std::string type_of(const Envelope& envelope) { return envelope.body.at("type"); }
 
+bool is_reply(const Envelope& envelope) {
+  const std::string type = type_of(envelope);
+  return envelope.body.contains("in_reply_to") || type == "error" || type.ends_with("_ok");
+}
+
 Envelope reply(const Envelope& request, Json body) {
   const auto id = request.body.find("msg_id");
   if (id != request.body.end()) body["in_reply_to"] = *id;

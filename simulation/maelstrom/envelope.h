@@ -39,6 +39,9 @@ enum class ErrorCode {
 
 [[nodiscard]] std::string type_of(const Envelope& envelope);
 
+// Whether this is a reply or an error. It may lack `in_reply_to`, if its request had no `msg_id`.
+[[nodiscard]] bool is_reply(const Envelope& envelope);
+
 // `body` as the answer to `request`, if that has a msg_id to refer to.
 [[nodiscard]] Envelope reply(const Envelope& request, Json body);
 [[nodiscard]] Envelope refusal(const Envelope& request, ErrorCode code, const std::string& text);

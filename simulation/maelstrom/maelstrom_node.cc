@@ -106,16 +106,17 @@ void MaelstromNode::take_line(Instant now, const std::string& line) {
     notices_.push_back("cannot read a line: " + envelope.error().message);
     return;
   }
+  // Nodes send no requests, so they expect no reply. Answering one could start an endless exchange.
+  if (is_reply(*envelope)) return;
   const std::string type = type_of(*envelope);
   if (type == "init") return start(now, *envelope);
-  if (!running_) {
-    out_.push_back(refusal(*envelope, ErrorCode::kTemporarilyUnavailable, "there was no init"));
+  if (type == kStreamType || type == kResetType) {
+    // Before init the message is dropped. Its sender times out and dials again.
+    if (running_) tell_peer(now, running_->streams.receive(now, *envelope));
     return;
   }
-  if (type == kStreamType || type == kResetType) {
-    return tell_peer(now, running_->streams.receive(now, *envelope));
-  }
-  if (!envelope->body.contains("in_reply_to")) answer(*envelope);
+  if (running_) return answer(*envelope);
+  out_.push_back(refusal(*envelope, ErrorCode::kTemporarilyUnavailable, "there was no init"));
 }
 
 void MaelstromNode::answer(const Envelope& request) {

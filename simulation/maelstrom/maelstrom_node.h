@@ -6,6 +6,7 @@
 //          Links are encrypted as ever. Their keys come from the names of the nodes, which
 //          everybody knows: it hides nothing, and Muster needs no way of running without.
 // Errors   a line that cannot be read is a notice; a bad request is refused with Maelstrom's codes.
+//          Replies and errors are never answered, and peer traffic before init is dropped.
 #pragma once
 
 #include <chrono>

@@ -158,6 +158,22 @@ TEST(MaelstromNode, ServesNobodyBeforeInitAndNoMoreNodesThanGossipTakes) {
   EXPECT_THAT(node.step({}, std::vector{request("n0", init("n0", names))}), IsEmpty());
 }
 
+TEST(MaelstromNode, NeverAnswersAReplyOrAnError) {
+  node::MemoryStore store;
+  MaelstromNode uninitialized(store, tests::seed_of(2));
+  LoneNode running;
+  const std::vector<Json> bodies = {{{"type", "error"}, {"code", 11}},
+                                    {{"type", "error"}, {"msg_id", 1}, {"in_reply_to", 1}},
+                                    {{"type", "broadcast_ok"}},
+                                    {{"type", "echo"}, {"in_reply_to", 1}},
+                                    {{"type", "init"}, {"in_reply_to", 1}}};
+  for (const Json& body : bodies) {
+    const std::vector lines = {Json{{"src", "n1"}, {"dest", "n3"}, {"body", body}}.dump()};
+    EXPECT_THAT(uninitialized.step(crdt::Instant(1h), lines), IsEmpty()) << body;
+    EXPECT_THAT(running.node().step(crdt::Instant(1h), lines), IsEmpty()) << body;
+  }
+}
+
 // --- two nodes, whatever they are called ---
 
 class TwoNodes : public testing::Test {
@@ -213,6 +229,26 @@ TEST_F(TwoNodes, AreInitialisedAfterAWhileIfTheyCannotReachEachOther) {
   EXPECT_THAT(answers, IsEmpty());
   pass(1ms);
   EXPECT_THAT(answers, SizeIs(2));
+}
+
+TEST_F(TwoNodes, DropPeerTrafficBeforeInitAndLinkAfterIt) {
+  const std::vector<std::string> all = {"zebra", "n17"};
+  feed("zebra", {request("zebra", init("zebra", all))});
+  for (int i = 0; i < 100; ++i) {
+    pass(100ms);
+    for (const Json& message : std::exchange(sent, {})) feed("n17", {message.dump()});
+    ASSERT_THAT(sent, IsEmpty());
+  }
+  feed("zebra", {request("zebra", {{"type", "add"}, {"element", 1}})});
+  feed("n17", {request("n17", init("n17", all))});
+  for (int i = 0; i < 50; ++i) {
+    pass(100ms);
+    deliver_all();
+  }
+  answers.clear();
+  feed("n17", {request("n17", {{"type", "read"}})});
+  ASSERT_THAT(answers, SizeIs(1));
+  EXPECT_EQ(answers[0]["body"]["value"], Json::array({1}));
 }
 
 TEST_F(TwoNodes, OneStepSendsOneMessageToANodeHoweverMuchItHas) {

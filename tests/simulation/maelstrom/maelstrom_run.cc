@@ -29,6 +29,7 @@ class Run {
 
  private:
   void initialise();
+  void send_init(std::size_t node);
   void plan_request();
   void plan_nemesis(bool split);
   void request(std::size_t node, bool last);
@@ -40,28 +41,36 @@ class Run {
   Dice requests_;
   Dice nemesis_;
   std::vector<bool> busy_;
+  std::size_t ready_ = 0;  // Nodes that have answered their init.
   Time until_{};
   std::uint64_t index_ = 0;
   std::int64_t next_element_ = 0;
   RunResult result_;
 };
 
-void Run::initialise() {
+void Run::send_init(std::size_t node) {
   Json names = Json::array();
   for (std::size_t i = 0; i < cluster_.size(); ++i) names.push_back(cluster_.name(i));
-  std::size_t ready = 0;
-  for (std::size_t i = 0; i < cluster_.size(); ++i) {
-    const Json init = {{"type", "init"}, {"node_id", cluster_.name(i)}, {"node_ids", names}};
-    const auto on_answer = [this, &ready](const std::optional<Json>& body) {
-      if (body && body->at("type") == "init_ok" && ++ready == cluster_.size()) {
-        result_.initialised_in = cluster_.now();
-      }
-    };
-    cluster_.scheduler().at(requests_.between(Duration{0}, kStartMax), [this, i, init, on_answer] {
-      cluster_.ask(i, init, on_answer, kInitTimeout);
-    });
-  }
-  while (!result_.initialised_in && cluster_.scheduler().step(kStartMax + kInitTimeout)) {
+  const Json init = {{"type", "init"}, {"node_id", cluster_.name(node)}, {"node_ids", names}};
+  const auto on_answer = [this, node](const std::optional<Json>& body) {
+    if (!body || body->at("type") != "init_ok") return;
+    if (++ready_ == cluster_.size()) {
+      result_.initialised_in = cluster_.now();
+    } else if (options_.init_in_turn) {
+      send_init(node + 1);
+    }
+  };
+  cluster_.scheduler().after(
+      requests_.between(Duration{0}, kStartMax),
+      [this, node, init, on_answer] { cluster_.ask(node, init, on_answer, kInitTimeout); });
+}
+
+void Run::initialise() {
+  const std::size_t at_once = options_.init_in_turn ? 1 : cluster_.size();
+  for (std::size_t i = 0; i < at_once; ++i) send_init(i);
+  const auto rounds = static_cast<std::int64_t>(cluster_.size() / at_once);
+  const Time deadline = rounds * (kStartMax + kInitTimeout);
+  while (!result_.initialised_in && cluster_.scheduler().step(deadline)) {
   }
   if (options_.workload != "broadcast") return;
   for (std::size_t i = 0; i < cluster_.size(); ++i) {

@@ -24,6 +24,7 @@ struct RunOptions {
   std::optional<Duration> partition_interval;  // Mean time between splits and heals; none without.
   bool heals = true;                           // Without, one split follows another: a canary.
   std::optional<std::size_t> kill;             // This node dies half-way, for good.
+  bool init_in_turn = false;  // Each node gets its init after the previous node has answered.
   std::uint64_t seed = 1;
 };
 

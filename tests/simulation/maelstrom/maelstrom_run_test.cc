@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstdio>
+
 #include "tests/simulation/maelstrom/verdicts.h"
 #include "tests/support/case_count.h"
 
@@ -46,6 +48,21 @@ TEST(MaelstromRun, NodesThatStayPartedFailTheVerdicts) {
   }
   EXPECT_GT(lost, 0u);
   EXPECT_GT(wrong, seeds / 2);
+}
+
+// The first nodes dial the later ones before those have had their init.
+TEST(MaelstromRun, NodesInitializedInTurnSendFewMessagesAndLoseNothing) {
+  RunOptions options;
+  options.latency.mean = 10ms;
+  const double together = run(options).messages_per_operation();
+  options.init_in_turn = true;
+  const RunResult result = run(options);
+  std::printf("%.2f messages per operation; %.2f if the nodes are initialized together\n",
+              result.messages_per_operation(), together);
+  EXPECT_TRUE(result.initialised_in.has_value());
+  EXPECT_LT(result.messages_per_operation(), 5);
+  EXPECT_THAT(set_full(result.history).lost, testing::IsEmpty());
+  EXPECT_EQ(availability_fault(result.history).value_or(""), "");
 }
 
 TEST(MaelstromRun, AWorkloadThatTheNodesRefuseIsNoSuccess) {
