@@ -184,6 +184,7 @@ list(REMOVE_ITEM simulation_sources ${maelstrom_sources}
                                     ${CMAKE_CURRENT_SOURCE_DIR}/simulation/cli/main.cc)
 muster_library(simulation "${simulation_sources}" replica lmdb_store link_tap
                nlohmann_json::nlohmann_json)
+include(simulation/report/page/files.cmake)
 
 add_executable(muster-sim simulation/cli/main.cc)
 target_link_libraries(muster-sim PRIVATE simulation CLI11::CLI11)

@@ -1,9 +1,20 @@
 #include "simulation/report/diagram_page.h"
 
+#include <map>
 #include <nlohmann/json.hpp>
+#include <span>
+#include <string_view>
 
+#include "node/web/embedded.h"
 #include "simulation/report/divergence.h"
-#include "simulation/report/report.h"
+#include "simulation/report/single_file.h"
+
+namespace node {
+
+// Defined by simulation/report/page/files.cmake.
+std::span<const EmbeddedFile> report_files();
+
+}  // namespace node
 
 namespace simulation {
 namespace {
@@ -12,7 +23,7 @@ using nlohmann::json;
 
 constexpr std::int64_t kMicrosPerMilli = 1'000;
 
-// Names that come again and again are told once.
+// A table of repeated names, which rows refer to by index.
 class Names {
  public:
   std::size_t of(const std::string& name) {
@@ -79,7 +90,7 @@ json changes_of(const Diagram& diagram, Names& names) {
   return rows;
 }
 
-// Only those that say something new; clocks in milliseconds.
+// Omits samples that equal the previous one. Clock skew is in milliseconds.
 json samples_of(const Diagram& diagram) {
   json rows = json::array();
   json last;
@@ -106,20 +117,24 @@ json divergence_of(const Diagram& diagram) {
           {"right_value", found->right_value}};
 }
 
+// simulation/report/page/run.js decodes this.
 json data_of(const Diagram& diagram, const Plan& plan, const Report& report) {
   Names whats, fields;
-  json data{{"nodes", report.nodes},
+  json data{{"seed", std::to_string(report.seed)},  // May exceed JavaScript's exact integers.
+            {"nodes", report.nodes},
             {"end", report.length.count()},
             {"healed", plan.options.length.count()},
             {"options", to_text(plan.options)},
-            {"summary", summary_of(report)},
+            {"counts", {report.commands, report.faults, report.acknowledged}},
+            {"converged_after", report.converged_after.count()},
             {"failure", nullptr},
             {"left_out",
              {diagram.events_left_out(), diagram.messages_left_out(), diagram.changes_left_out()}}};
   if (report.failure) {
     const Failure& failure = *report.failure;
     data["failure"] = {{"at", failure.at.count()},
-                       {"words", failure.kind + ": " + failure.property},
+                       {"kind", failure.kind},
+                       {"property", failure.property},
                        {"detail", failure.detail}};
   }
   data["faults"] = faults_of(plan);
@@ -134,7 +149,7 @@ json data_of(const Diagram& diagram, const Plan& plan, const Report& report) {
   return data;
 }
 
-// No '<' may end the element that holds the text; in JSON it stands in strings alone.
+// Escapes '<', so that no string can close the script element that holds the JSON.
 std::string embedded(const json& data) {
   const std::string text = data.dump(-1, ' ', false, json::error_handler_t::replace);
   std::string safe;
@@ -152,15 +167,12 @@ std::string embedded(const json& data) {
 }  // namespace
 
 std::string page_of(const Diagram& diagram, const Plan& plan, const Report& report) {
-  std::string page =
-      "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
-      "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
-      "script-src 'unsafe-inline'; style-src 'unsafe-inline'\">\n<title>muster-sim, seed ";
-  page += std::to_string(report.seed) + "</title>\n<style>\n";
-  page.append(kPageStyle).append("</style>\n</head>\n<body>\n").append(kPageBody);
-  page += "<script type=\"application/json\" id=\"run\">" +
-          embedded(data_of(diagram, plan, report)) + "</script>\n<script>\n";
-  page.append(kPageScript).append("</script>\n</body>\n</html>\n");
+  WebFiles files;
+  files.add("node/console", node::console_files());
+  files.add("simulation/report/page", node::report_files());
+  std::string page = files.single_file("simulation/report/page/index.html");
+  insert_after(page, R"(<script type="application/json" id="run">)",
+               embedded(data_of(diagram, plan, report)));
   return page;
 }
 

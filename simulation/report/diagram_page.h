@@ -1,12 +1,10 @@
-// DiagramPage: a Diagram as one HTML page that needs nothing but itself.
+// The HTML report of a run: one file that loads nothing else.
 //
-// Shape    data as JSON, and a style and a script that draw it
-//          (simulation/report/diagram_script.cc). The script puts text into the page as text alone,
-//          and the page forbids itself to load anything: what people typed stays what they typed.
+// The page's sources are in simulation/report/page and use the console's styles and widgets. The
+// run is embedded as JSON, and the page shows its strings only as text.
 #pragma once
 
 #include <string>
-#include <string_view>
 
 #include "simulation/core/diagram.h"
 #include "simulation/plan/plan.h"
@@ -15,9 +13,5 @@
 namespace simulation {
 
 [[nodiscard]] std::string page_of(const Diagram& diagram, const Plan& plan, const Report& report);
-
-extern const std::string_view kPageStyle;
-extern const std::string_view kPageBody;
-extern const std::string_view kPageScript;
 
 }  // namespace simulation

@@ -55,7 +55,7 @@ std::optional<Divergence> of_field(const Diagram& diagram, const std::string& fi
   if (other == values.end()) return std::nullopt;
   const auto right = static_cast<std::size_t>(other - values.begin());
   Divergence found{{},
-                   "From here on these two stores differ.",
+                   "These two stores differ from this point until the end of the run.",
                    field,
                    node_label(0),
                    values.front(),
@@ -84,10 +84,10 @@ std::optional<Divergence> first_taken_away(const Diagram& diagram, bool went_bac
   });
   if (taken == changes.end()) return std::nullopt;
   const std::string name = node_label(taken->node);
-  const char* why = went_back ? "The node came back without it." : "Nothing took its place.";
-  return Divergence{taken->at,        why,           taken->field,
-                    name + " before", taken->before, name + " afterwards",
-                    taken->after};
+  const char* why = went_back ? "The node restarted without this value."
+                              : "This value was removed and not replaced.";
+  return Divergence{taken->at,       why,         taken->field, name + " before", taken->before,
+                    name + " after", taken->after};
 }
 
 std::optional<Divergence> longest_apart(const Diagram& diagram) {
@@ -105,7 +105,7 @@ std::optional<Divergence> longest_apart(const Diagram& diagram) {
     const auto since = apart.find(change.field);
     if (other != values.end() && since == apart.end()) {
       apart[change.field] = {
-          change.at,    "Every store agrees in the end. These were apart longest.",
+          change.at,    "Every store agrees in the end. This path differed for the longest time.",
           change.field, node_label(change.node),
           change.after, node_label(static_cast<std::size_t>(other - values.begin())),
           *other};

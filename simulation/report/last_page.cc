@@ -54,8 +54,7 @@ void LastPage::draw() const {
   report.nodes = plan_.options.nodes;
   report.length = end_of(diagram_);
   report.failure = Failure{"crash", "no check fails",
-                           "what failed is on standard error; the last "
-                           "steps before it are at the page's end",
+                           "The failed check is on standard error. The timeline ends at the crash.",
                            report.length};
   static_cast<void>(write(path_, page_of(diagram_, plan_, report)));
 }

@@ -11,7 +11,7 @@ export default [
   { ignores: ["tests/node/deploy/kubernetes.mjs"] },
   js.configs.recommended,
   {
-    files: ["node/**"],
+    files: ["node/**", "simulation/**"],
     languageOptions: { globals: globals.browser },
     rules: { eqeqeq: ["error", "smart"], "no-restricted-properties": ["error", ...markupSinks] },
   },

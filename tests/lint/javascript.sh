@@ -1,6 +1,6 @@
 #!/bin/sh
-# Runs ESLint on all JavaScript, and checks the JSDoc types of the JavaScript below node/. Packages
-# are installed once into the folder $1.
+# Runs ESLint on all JavaScript, and checks the JSDoc types of the JavaScript below node/ and
+# simulation/. Packages are installed once into the folder $1.
 set -eu
 
 mkdir -p "$1/examples"
@@ -14,10 +14,11 @@ tests/support/npm_install.sh "$folder" \
 
 # Node resolves the configuration's imports from the folder that holds it.
 cp tests/lint/eslint.config.mjs "$folder"
-"$folder/node_modules/.bin/eslint" --config "$folder/eslint.config.mjs" --max-warnings 0 node tests
+"$folder/node_modules/.bin/eslint" --config "$folder/eslint.config.mjs" --max-warnings 0 \
+  node simulation tests
 
 cat >"$folder/tsconfig.json" <<END
-{"include": ["$PWD/node/**/*.js", "$PWD/node/**/*.d.ts"],
+{"include": ["$PWD/node/**/*.js", "$PWD/node/**/*.d.ts", "$PWD/simulation/**/*.js"],
  "compilerOptions": {
    "allowJs": true, "checkJs": true, "strict": true, "noEmit": true, "types": [],
    "target": "es2023", "module": "es2022", "moduleResolution": "bundler",

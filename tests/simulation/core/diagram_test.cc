@@ -176,8 +176,12 @@ TEST(DiagramPage, LoadsNothingAndKeepsWhatPeopleTypedFromEndingItsData) {
   const std::string page = page_of(diagram, plan, report);
   EXPECT_THAT(page, Not(HasSubstr("<script>alert")));
   EXPECT_THAT(page, HasSubstr(R"(add \u003c/script>)"));
-  for (const std::string_view loads : {"src=\"", "href=", "@import", "url(http", "//cdn"}) {
-    EXPECT_THAT(page, Not(HasSubstr(loads)));
+  EXPECT_THAT(page, HasSubstr("default-src 'none'"));
+  for (const std::string attribute : {" src=\"", " href=\""}) {
+    for (auto at = page.find(attribute); at != std::string::npos;
+         at = page.find(attribute, at + 1)) {
+      EXPECT_EQ(page.substr(at + attribute.size(), 5), "data:");
+    }
   }
 }
 

@@ -1,7 +1,5 @@
-// The page of a failing run in a real browser, as a person uses it: open, click, read.
-//
-// Shape    Chromium without a window prints the page as its script has made it. One line is added
-//          to the page: it clicks what a person would click.
+// The report of a failing run in headless Chromium. Each test appends a script that clicks or
+// presses keys, then reads the resulting document.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -27,12 +25,19 @@ std::string browser() {
   return "";
 }
 
-// What the browser makes of `page` after a click at the first element that `selector` selects.
-std::string opened(const std::string& page, const std::string& selector) {
+// Each action returns a promise, so that `await` lets the page redraw.
+constexpr const char* kPageActions = R"(
+const click = async (selector) =>
+  document.querySelector(selector).dispatchEvent(new MouseEvent("click"));
+const press = async (key) =>
+  document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+)";
+
+// Returns the document after `script` has run in `page`.
+std::string after_script(const std::string& page, const std::string& script) {
   const tests::TemporaryFolder folder;
   const std::string file = folder.path() / "run.html";
-  std::ofstream(file) << page << "<script>document.querySelector('" << selector
-                      << "').dispatchEvent(new MouseEvent('click'))</script>\n";
+  std::ofstream(file) << page << "<script type=module>" << kPageActions << script << "</script>\n";
   tests::Process chromium({browser(), "--headless", "--no-sandbox", "--disable-gpu",
                            "--disable-dev-shm-usage", "--no-first-run", "--disable-sync",
                            "--disable-background-networking", "--disable-component-update",
@@ -40,6 +45,11 @@ std::string opened(const std::string& page, const std::string& selector) {
                            "--virtual-time-budget=5000", "--dump-dom", "file://" + file});
   EXPECT_EQ(chromium.finish(), 0) << chromium.output();
   return chromium.output();
+}
+
+// Returns the document after a click on the first element that matches `selector`.
+std::string opened(const std::string& page, const std::string& selector) {
+  return after_script(page, "click('" + selector + "')");
 }
 
 // The text of the element called `id`.
@@ -75,41 +85,53 @@ class DiagramBrowser : public testing::Test {
 TEST_F(DiagramBrowser, ShowsThePathAndBothValuesAtTheFirstDivergence) {
   const auto expected = first_divergence(diagram);
   ASSERT_TRUE(expected);
-  const auto shown = [](const std::string& value) { return value.empty() ? "(nothing)" : value; };
+  const auto shown = [](const std::string& value) { return value.empty() ? "(no value)" : value; };
   const std::string dom = opened(drawn_page, "#to-divergence");
   EXPECT_EQ(text_of(dom, "difference-path"), expected->field);
   EXPECT_EQ(text_of(dom, "difference-left"), shown(expected->left_value));
   EXPECT_EQ(text_of(dom, "difference-right"), shown(expected->right_value));
-  EXPECT_EQ(text_of(dom, "difference-left-name"), expected->left);
-  EXPECT_THAT(text_of(dom, "what"), HasSubstr(to_text(expected->at)));
+  EXPECT_THAT(text_of(dom, "difference-left-name"), testing::StrCaseEq(expected->left));
+  EXPECT_EQ(text_of(dom, "when"), to_text(expected->at));
   EXPECT_THAT(text_of(dom, "failure"), HasSubstr(report.failure->property));
 }
 
 TEST_F(DiagramBrowser, DrawsLanesMessagesMarksAndStripsOfTheWindow) {
-  const std::string dom = opened(drawn_page, "#on");
-  EXPECT_THAT(dom, HasSubstr("node e</text>"));
+  const std::string dom = opened(drawn_page, "#later");
+  EXPECT_THAT(dom, HasSubstr("Node e</text>"));
   EXPECT_THAT(dom, HasSubstr("class=\"message"));
   EXPECT_THAT(dom, HasSubstr("class=\"mark asked\""));
   EXPECT_THAT(dom, HasSubstr("class=\"mark stored\""));
-  EXPECT_THAT(dom, HasSubstr("clock skew</text>"));
-  EXPECT_THAT(dom, HasSubstr("different stores</text>"));
+  EXPECT_THAT(dom, HasSubstr("Clock skew</text>"));
+  EXPECT_THAT(dom, HasSubstr("Distinct stores</text>"));
 }
 
 TEST_F(DiagramBrowser, TellsOfTheMessageThatIsClickedWhatItBrought) {
   const std::string dom = opened(drawn_page, ".message");
-  EXPECT_THAT(text_of(dom, "what"), HasSubstr(" sends to "));
-  EXPECT_THAT(text_of(dom, "detail"), HasSubstr(" octets, sealed on the link. Arrived 0:00."));
+  EXPECT_THAT(text_of(dom, "what"), HasSubstr("Message to "));
+  EXPECT_THAT(text_of(dom, "detail"), HasSubstr(" bytes, encrypted. Arrived at 0:00."));
   EXPECT_THAT(text_of(dom, "detail"), HasSubstr("The receiver stored nothing"));
 }
 
 TEST_F(DiagramBrowser, TellsOfTheCommandThatIsClickedWhatWasTyped) {
-  const std::string dom = opened(drawn_page, ".asked");
-  EXPECT_THAT(text_of(dom, "what"), HasSubstr(" is asked"));
+  const std::string dom = opened(drawn_page, ".mark.asked");
+  EXPECT_EQ(text_of(dom, "what"), "Request");
   EXPECT_THAT(text_of(dom, "detail"), HasSubstr("/ir add &lt;b&gt;bold"));
 }
 
+TEST_F(DiagramBrowser, MovesZoomsAndSelectsWithTheKeyboard) {
+  const std::string dom = after_script(drawn_page, R"(
+    for (const key of ["+", "ArrowRight", "ArrowLeft", "ArrowLeft", "j", "ArrowDown"]) {
+      await press(key);
+    }
+    document.activeElement.click();
+  )");
+  EXPECT_EQ(text_of(dom, "window"), "0:00.000 – 0:05.000");
+  EXPECT_THAT(dom, HasSubstr("aria-current=\"true\""));
+  EXPECT_EQ(text_of(dom, "what"), "Started");
+}
+
 TEST_F(DiagramBrowser, ShowsWhatPeopleTypedAsText) {
-  const std::string dom = opened(drawn_page, "#span");
+  const std::string dom = after_script(drawn_page, "");
   EXPECT_THAT(dom, HasSubstr("add &lt;b&gt;bold&lt;/b&gt;&lt;/script&gt;"));
   EXPECT_THAT(dom, Not(HasSubstr("<title>owned")));
 }
