@@ -37,6 +37,17 @@ void write_opening(Draft& draft, const Opening& opening, bool has_playbook) {
   if (!crdt::planted(crdt::Bug::kOpeningOverwritesEdits)) lower_initial_ranks(draft);
 }
 
+// A group forgets its lowest-ranked episodes first. A new one must therefore outrank the others,
+// even if this peer's clock is behind.
+crdt::Rank rank_of_new_episode(const crdt::Edit& edit) {
+  crdt::Rank rank = edit.time();
+  for (const auto& [name, leaves] : edit.document().groups()) {
+    if (!name.starts_with("e/")) continue;
+    rank = std::max(rank, crdt::Rank{leaves.front().rank.micros + 1});
+  }
+  return rank;
+}
+
 }  // namespace
 
 Recorder::Recorder(FeatureContext& context, const Settings& settings, std::string actor,
@@ -80,7 +91,10 @@ void Recorder::declare(const ChannelId& id, const Opening& opening) {
   if (!playbook.empty() && !has_playbook) {
     context_.warn("an alert rule names the playbook " + playbook + ", which does not exist");
   }
-  write(id, crdt::request_id_of({"alert opening", id.name()}), [&](Draft& draft) {
+  const crdt::RequestId request = crdt::planted(crdt::Bug::kOpeningOverwritesEdits)
+                                      ? context_.unique_id()
+                                      : crdt::request_id_of({"alert opening", id.name()});
+  write(id, request, [&](Draft& draft) {
     write_opening(draft, opening, has_playbook);
     draft.edit().write(kGroupPath, group_.key);
   });
@@ -136,7 +150,13 @@ bool Recorder::finish() {
   if (failed_ || marks_.empty()) return !failed_;
   return context_.update(group_.key, now_, [&](crdt::Edit& edit) {
     if (adds_episode_) keep_newest_episodes(edit, kEpisodesKept - 1);
-    for (const auto& [path, value] : marks_) edit.write(path, value);
+    for (const auto& [path, value] : marks_) {
+      if (path.starts_with("e/")) {
+        edit.write_ranked(path, value, rank_of_new_episode(edit), edit.stamp());
+      } else {
+        edit.write(path, value);
+      }
+    }
   });
 }
 
