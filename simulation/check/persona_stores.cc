@@ -1,6 +1,9 @@
 #include "simulation/check/persona_stores.h"
 
+#include <algorithm>
+
 #include "slack/feature/token_store.h"
+#include "slack/persona/model/picture_document.h"
 #include "slack/persona/model/user.h"
 
 namespace simulation {
@@ -41,6 +44,21 @@ std::string unreferenced_picture(const StoreView& view, const PictureLabels& lab
   for (const auto& [hash, label] : labels) {
     if (references.find(hash) == std::string::npos &&
         stored.find(picture_of_label(label)) != std::string::npos)
+      return label;
+  }
+  return "";
+}
+
+std::string claimed_picture_without_bytes(const StoreView& view, const PictureLabels& labels) {
+  for (const auto& [hash, label] : labels) {
+    const std::string key = slack::persona::picture_key(hash);
+    const auto document = view.documents.find(key);
+    if (document == view.documents.end()) continue;
+    const bool claimed = std::ranges::any_of(document->second.leaves, [](const auto& entry) {
+      return entry.first.starts_with("claim/");
+    });
+    if (claimed &&
+        stored_values(view, key, "data/").find(picture_of_label(label)) == std::string::npos)
       return label;
   }
   return "";

@@ -75,6 +75,7 @@ crdt::Result<std::string> read_file(const std::string& path) {
 std::optional<std::string> why_not(const Arguments& arguments) {
   for (const Clash& clash : clashes()) {
     if (!arguments.named.contains(std::string(clash.option))) continue;
+    if (clash.option == "--alerts" && arguments.alerts == 0U) continue;
     for (const std::string_view other : clash.others) {
       if (!arguments.named.contains(std::string(other))) continue;
       return std::string(other) + " says nothing beside " + std::string(clash.option) + ": " +
@@ -122,13 +123,15 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
   options.personas = arguments.personas.value_or(0);
   options.incidents = arguments.incidents.value_or(0);
   options.models = arguments.models.value_or(0);
-  options.alerts = arguments.alerts;
-  // Most injected bugs need none of these workloads. The others name theirs in a BugScenario.
-  const bool by_chance = !request.exactly && arguments.plant.empty() && !arguments.planted_table &&
-                         options.alerts == 0;
+  options.alerts = arguments.alerts.value_or(0);
+  // Runs skip these workloads if the injected bug needs none. The table selects them for each bug.
+  const PlantedBug* bug = find_planted_bug(arguments.plant);
+  const bool wanted = !arguments.planted_table && (bug == nullptr || bug->scenario.has_workload());
+  const bool by_chance = wanted && !request.exactly && options.alerts == 0;
   request.personas_by_chance = by_chance && !arguments.personas && options.incidents == 0;
   request.incidents_by_chance = by_chance && !arguments.incidents && options.personas == 0;
   request.models_by_chance = (by_chance || options.incidents > 0) && !arguments.models;
+  request.alerts_by_chance = by_chance && !arguments.alerts;
   if (arguments.replay.empty()) return request;
   auto text = read_file(arguments.replay);
   if (!text) return text.error();
@@ -153,7 +156,7 @@ std::string replay_line(const Arguments& arguments, std::uint64_t seed) {
   if (arguments.personas) line += " --personas " + std::to_string(*arguments.personas);
   if (arguments.incidents) line += " --incidents " + std::to_string(*arguments.incidents);
   if (arguments.models) line += " --models " + std::to_string(*arguments.models);
-  if (arguments.alerts > 0) line += " --alerts " + std::to_string(arguments.alerts);
+  if (arguments.alerts) line += " --alerts " + std::to_string(*arguments.alerts);
   std::array<char, 32> number{};
   if (arguments.hours > 0) {
     std::snprintf(number.data(), number.size(), " --hours %g", arguments.hours);

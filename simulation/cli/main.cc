@@ -38,77 +38,69 @@ constexpr std::uint64_t kTableSeeds = 1'000;  // For each bug, where --seeds doe
 
 constexpr std::uint64_t kTriesTold = 25;  // Some seconds; people wonder then.
 
-constexpr const char* kFooter = R"(What it does
-  Runs the very code of `muster serve`, Slack and its people included, on simulated clocks, disks
-  and networks, and breaks them: links, partitions, processes, disks, clocks. Every run is drawn
-  from its seed: the same seed on the same commit does the same, to the byte. While it runs and
-  after everything is healed, checkers look for lost, doubled, half and returning changes, for
-  peers that differ, and for what grows without bound. By default each run has 5 nodes, 10 virtual
-  minutes, about 2.2 commands a second and 30 faults, of kinds half of which are switched off;
-  some are calm, for the promises that hold only where nothing is broken.
+constexpr const char* kFooter = R"(Description
+  Runs the code of `muster serve` with simulated clocks, disks and networks and a fake Slack, and
+  injects faults. The same seed on the same commit produces the same run, byte for byte. During the
+  run and after healing, checkers look for lost, duplicated, partial or resurrected changes,
+  diverged peers and unbounded growth. A default run has 5 nodes, 10 virtual minutes, about 2.2
+  commands a second and 30 faults. Each seed disables about half of the fault kinds.
 
 Faults
-  partition one-way bridge ring flapping swizzle | resets flips drips slow-link half-open replay |
-  crash power-loss all-down pause wipe rollback clone | disk-error read-error disk-full slow-disk
-  lying-disk | clock-step far-clock | slack-429 slack-5xx slack-timeout slack-down slack-refusals |
-  broken (a minority that never comes back) | during-join (a cut, a reset or a death of joiner or
-  sponsor at some moment of a join; only where there are operators).
-  In one run of ten, unless named: put-back, flip-stored. In half of those with operators:
-  during-join.
-  --faults partition,crash allows just these, and uses all of them; --faults none uses none. Of
-  --faults default or all each run draws some; --faults default,put-back adds one; --faults=-wipe
-  takes one out. Only if named, and not part of all: move, which restarts nodes on new addresses.
+  Network    partition one-way bridge ring flapping swizzle resets flips drips slow-link half-open
+             replay
+  Processes  crash power-loss all-down pause wipe rollback clone
+             broken (a minority never recovers)
+  Disks      disk-error read-error disk-full slow-disk lying-disk
+  Clocks     clock-step far-clock
+  Slack      slack-429 slack-5xx slack-timeout slack-down slack-refusals
+  Rare       put-back (VM snapshot rollback) and flip-stored (disk corruption), in 1 run of 10
+             lies (protocol violations), in 1 run of 4 without operators
+             during-join (a failure during a join), in 1 run of 2 with operators
+  If named   move (nodes restart on new addresses); not part of "all"
+
+  --faults partition,crash     uses exactly these
+  --faults none                uses none
+  --faults default, or all     each seed selects some
+  --faults default,put-back    adds one
+  --faults=-wipe               removes one
 
 Stores
-  memory: rows in memory behind production's journal and write-behind; a commit is there or not.
-  lmdb: production's own store, LMDB and the journal in files, in /dev/shm where there is one.
-  Writes and syncs fail with EIO or ENOSPC. What was not synced when the power goes is there, or
-  not, or in part: a beginning, some pages, pages that are torn. About 1.6 times the CPU.
-  flip-stored turns bits of values that LMDB stores only: its pages have no checksums, and of the
-  journal none is turned. Names of files are durable at once, unless the disk lies.
+  memory  Rows in memory, behind the production journal. Commits are atomic.
+  lmdb    The production store in real files, under /dev/shm if it exists. Writes and syncs fail
+          with EIO or ENOSPC. A power loss drops or tears unsynced data. File names are durable at
+          once, except with lying-disk. flip-stored corrupts only values in LMDB, not its pages or
+          the journal. Takes about 1.6 times the CPU.
 
-Operators
-  In a quarter of the runs the cluster has a roster: nodes join, are drained, removed and replaced,
-  admins are granted and revoked, channels forgotten, old exports imported. --members 3 has it so in
-  every run, with three nodes at the start; the others join.
-
-Personas
-  In some runs, users also connect the app and change their status, name and photo. --personas 4
-  makes that the main workload of every run, with four users. --personas 0 turns it off.
-
-Incidents
-  In some runs, users also declare and run incidents, and each request goes to several peers.
-  --incidents 3 makes that the main workload, in three channels. --incidents 0 turns it off.
-
-Read models
-  In some runs, operators also apply, delete, replay and query read models. --models 3 does that in
-  every run, with three names. --models 0 turns it off.
-
-Alerts
-  With --alerts 3, three groups of alerts fire and resolve, deliveries are repeated on several
-  peers, and people work on the incidents through the API. No run has this workload otherwise.
+Workloads
+  The seed decides which of these a run has. An option selects one for every run. Except for
+  --members, the value 0 turns the workload off.
+  --members 3    Operators join, drain, remove and replace nodes, grant and revoke admins, and
+                 import old exports. Three nodes are members at the start.
+  --personas 4   Four users connect the app and change their status, name and photo.
+  --incidents 3  Users run incidents in three channels. Each request goes to several peers.
+  --models 3     Operators apply, delete, replay and query read models under three names.
+  --alerts 3     Three groups of alerts fire and resolve. Deliveries repeat on several peers.
 
 Examples
-  muster-sim --seed 7                            one run, in full words
-  muster-sim --seed 1 --seeds 500 --twice        each seed in two processes, compared
-  muster-sim --seeds 5 --against build/asan/muster-sim    and on another compiler or its options
-  muster-sim --for 10m --all --seed 100000       new seeds until the time is over
+  muster-sim --seed 7                            one run, with details
+  muster-sim --seed 1 --seeds 500 --twice        check determinism
+  muster-sim --seeds 5 --against build/asan/muster-sim    compare with another build
+  muster-sim --for 10m --all --seed 100000       run seeds for ten minutes
   muster-sim --seed 7 --nodes 9 --hours 2 --faults partition,crash
   muster-sim --seeds 100 --store lmdb --faults crash,power-loss,disk-error,lying-disk
   muster-sim --seed 7 --plan > plan.txt; muster-sim --replay plan.txt
-  muster-sim --seed 7 --html run.html            draw the run: open the page in a browser
-  muster-sim --seed 7 --shrink                   the shortest story that fails in the same way
-  muster-sim --seed 7 --shrink --test tests/simulation/lost_test.cc    and a test of it
+  muster-sim --seed 7 --html run.html            draw the run as a web page
+  muster-sim --seed 7 --shrink                   find a smaller plan with the same failure
+  muster-sim --seed 7 --shrink --test tests/simulation/lost_test.cc    and write it as a test
 
-Planted bugs
-  A build of the preset `planted` (./run build planted) has bugs to switch on one at a time:
-  --list-planted names them, --plant NAME runs with one, and --planted-table tells for each how many
-  seeds find it and how few events show it.
+Injected bugs
+  The preset `planted` (./run build planted) includes deliberate bugs. --list-planted describes
+  them, --plant NAME enables one, and --planted-table reports how many seeds it takes to find each.
 
-ctrl-C ends a campaign with its totals, and a shrinking with what is left by then.
+Ctrl-C prints the totals so far, or the smallest plan so far.
 
-Exit code: 0 valid, 1 invalid (the last lines say what, and how to see it again), 2 unknown: a run
-could not be made, or --seeds were not all run.)";
+Exit code: 0 if all checks passed, 1 if one failed, 2 if a run could not be completed or not all
+of --seeds were run.)";
 
 // Set by SIGINT and SIGTERM.
 volatile sig_atomic_t stop_asked = 0;
@@ -285,15 +277,14 @@ int print_planted_table(const Arguments& arguments, const WorkerRequest& request
 void add_options(CLI::App& app, Arguments& to) {
   app.add_option("--seed", to.seed, "the first seed; default: 1")
       ->check(CLI::Range(std::int64_t{0}, std::numeric_limits<std::int64_t>::max()));
-  app.add_option("--seeds", to.seeds, "how many, counting up; default: 1")
+  app.add_option("--seeds", to.seeds, "the number of consecutive seeds; default: 1")
       ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1'000'000'000}));
-  app.add_option("--for", to.wall_clock, "new seeds for this long by the clock on the wall: 10m");
+  app.add_option("--for", to.wall_clock, "run seeds for this much real time, such as 10m");
   app.add_option("--minutes", to.minutes, "virtual minutes of a run; default: 10")
       ->check(CLI::Range(0.1, 1440.0));
-  app.add_option("--hours", to.hours, "the same in hours")->check(CLI::Range(0.01, 24.0));
+  app.add_option("--hours", to.hours, "virtual hours of a run")->check(CLI::Range(0.01, 24.0));
   app.add_option("--nodes", to.nodes, "default: 5")->check(CLI::Range(std::uint64_t{1}, kNodesMax));
-  app.add_option("--members", to.members,
-                 "operators run the cluster, and so many nodes belong to it at first")
+  app.add_option("--members", to.members, "enable operator actions, with this many initial members")
       ->check(CLI::Range(kMembersMin, kNodesMax));
   app.add_option("--webhooks", to.webhooks, "endpoints that must get every event; default: 0")
       ->check(CLI::Range(std::uint64_t{0}, kWebhooksMax));
@@ -303,34 +294,34 @@ void add_options(CLI::App& app, Arguments& to) {
       ->check(CLI::Range(std::uint64_t{0}, kIncidentsMax));
   app.add_option("--models", to.models, "names of read models; default: by seed")
       ->check(CLI::Range(std::uint64_t{0}, kModelNamesMax));
-  app.add_option("--alerts", to.alerts, "groups of the alert workload; default: 0")
+  app.add_option("--alerts", to.alerts, "groups of the alert workload; default: by seed")
       ->check(CLI::Range(std::uint64_t{0}, kAlertGroupsMax));
-  app.add_option("--faults", to.faults, "what may break; default: default");
-  app.add_option("--store", to.store, "what nodes keep their state in: memory (default) or lmdb");
+  app.add_option("--faults", to.faults, "the faults to inject; default: default");
+  app.add_option("--store", to.store, "the nodes' store: memory (default) or lmdb");
   app.add_option("--replay", to.replay, "run the plan in this file")->check(CLI::ExistingFile);
-  app.add_option("--html", to.html, "draw the run into this file, a page that needs no network");
+  app.add_option("--html", to.html, "write the run to this file as a self-contained web page");
   app.add_option("--test", to.test, "with --shrink: write the shrunk run as a test into this file");
   app.add_option("--jobs", to.jobs, "processes at a time; default: one for each core")
       ->check(CLI::Range(1, 256));
   app.add_flag("--twice", to.twice, "run each seed in two processes and compare every step");
   app.add_option("--against", to.against,
-                 "the same, the second one of this build of muster-sim, of the same commit")
+                 "like --twice, with another build of the same commit as the second process")
       ->check(CLI::ExistingFile);
-  app.add_flag("--all", to.all, "go on after a failure, and show one of each property");
-  app.add_flag("--shrink", to.shrink, "take out of a failing run what the failure does not need");
-  app.add_flag("--plan", to.plan, "print what would be typed and broken, and run nothing");
-  app.add_flag("--marks", to.marks, "print how often rare paths were passed");
-  app.add_flag("--every-mark", to.every_mark, "fail where a rare path was never passed");
-  app.add_flag("--json", to.json, "a JSON object for each seed");
-  app.add_option("--plant", to.plant, "run with this planted bug (a build of preset planted)");
-  app.add_flag("--list-planted", to.list_planted, "name the planted bugs, and what each does");
-  app.add_flag("--planted-table", to.planted_table, "run seeds until each planted bug is found");
+  app.add_flag("--all", to.all, "continue after a failure, and show one for each property");
+  app.add_flag("--shrink", to.shrink, "reduce a failing run to the events that the failure needs");
+  app.add_flag("--plan", to.plan, "print the plan without running it");
+  app.add_flag("--marks", to.marks, "print how often each rare path was reached");
+  app.add_flag("--every-mark", to.every_mark, "fail if a rare path was never reached");
+  app.add_flag("--json", to.json, "print a JSON object for each seed");
+  app.add_option("--plant", to.plant, "enable this injected bug (needs the preset planted)");
+  app.add_flag("--list-planted", to.list_planted, "describe the injected bugs");
+  app.add_flag("--planted-table", to.planted_table, "run seeds until each injected bug is found");
   app.add_flag("--worker", to.worker)->group("");
   app.footer(kFooter);
 }
 
 int run(int argc, char** argv) {
-  CLI::App app("muster-sim: breaks whole Muster clusters in virtual time, from a seed.");
+  CLI::App app("muster-sim: tests Muster clusters under faults, in virtual time.");
   Arguments arguments;
   arguments.program = argv[0];
   arguments.jobs = std::max(1u, std::thread::hardware_concurrency());

@@ -26,7 +26,6 @@ void shrink_into(TableRow& row, const CampaignOptions& campaign, const WorkerReq
   };
   const Shrunk shrunk = shrink(*plan, *row.failure, attempt, campaign.jobs);
   row.events_after = events_of(shrunk.plan);
-  row.nodes_after = shrunk.plan.options.nodes;
 }
 
 }  // namespace

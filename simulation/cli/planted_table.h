@@ -22,7 +22,6 @@ struct TableRow {
   std::optional<Failure> failure;  // Absent: not found.
   std::size_t events_before = 0;   // Commands, second deliveries and faults of the failing run,
   std::size_t events_after = 0;    // and of the shrunk one.
-  std::uint64_t nodes_after = 0;
 };
 
 // Of the campaign's first seed on, at most its `seeds`.

@@ -41,6 +41,7 @@ crdt::Result<WorkerRequest> parse_request(const std::string& line) {
   request.personas_by_chance = in.value("personas_by_chance", false);
   request.incidents_by_chance = in.value("incidents_by_chance", false);
   request.models_by_chance = in.value("models_by_chance", false);
+  request.alerts_by_chance = in.value("alerts_by_chance", false);
   request.plan = in.value("plan", "");
   request.keep_digests = in.value("keep", false);
   request.html = in.value("html", "");
@@ -91,6 +92,7 @@ crdt::Result<Plan> WorkerRequest::make_plan() const {
   if (drawn.alerts > 0) focus_on_alerts(drawn);
   if (personas_by_chance) add_personas_by_chance(drawn);
   if (incidents_by_chance) add_incidents_by_chance(drawn);
+  if (alerts_by_chance) add_alerts_by_chance(drawn);
   if (models_by_chance) add_models_by_chance(drawn);
   return draw_plan(drawn);
 }
@@ -101,6 +103,7 @@ std::string to_json(const WorkerRequest& request) {
   if (request.personas_by_chance) out["personas_by_chance"] = true;
   if (request.incidents_by_chance) out["incidents_by_chance"] = true;
   if (request.models_by_chance) out["models_by_chance"] = true;
+  if (request.alerts_by_chance) out["alerts_by_chance"] = true;
   if (request.keep_digests) out["keep"] = true;
   if (!request.html.empty()) out["html"] = request.html;
   if (!request.planted.empty()) out["planted"] = request.planted;

@@ -30,6 +30,7 @@ struct WorkerRequest {
   bool personas_by_chance = false;   // The seed decides whether the run has personas.
   bool incidents_by_chance = false;  // The seed decides whether it has the incident workload.
   bool models_by_chance = false;     // The seed decides whether it has read models.
+  bool alerts_by_chance = false;     // The seed decides whether it has the alert workload.
 
   [[nodiscard]] crdt::Result<Plan> make_plan() const;
 };

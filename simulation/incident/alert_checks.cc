@@ -110,6 +110,27 @@ std::optional<Failure> check_alert_timeline(const AlertIncident& incident) {
   return std::nullopt;
 }
 
+// Peers remember only the last five incidents of a group (docs/alerts.md). Returns whether
+// `incident` may have dropped out of them by the time a delivery at `at` reached every peer.
+bool may_be_forgotten(const AlertIncident& incident, const std::vector<AlertIncident>& incidents,
+                      Time at) {
+  // One less than the limit implies, because a clock step can reorder the incidents.
+  constexpr std::size_t kNewerMin = 4;
+  constexpr Duration kReplicatedWithin = 1min;
+  if (!incident.first_resolved) return false;
+  const auto had_begun = [&](const std::string& firing) {
+    const auto start = crdt::number_in<std::int64_t>(firing.substr(firing.find('@') + 1));
+    return start <= (at + kReplicatedWithin) / 1s;
+  };
+  std::size_t openings = 0;  // Includes those of `incident`. A merged incident has several.
+  for (const AlertIncident& other : incidents) {
+    const bool older = other.first_resolved && other.first_resolved < incident.first_resolved;
+    if (other.group != incident.group || older) continue;
+    if (std::ranges::any_of(other.fired, had_begun)) openings += other.names.size();
+  }
+  return openings > kNewerMin;
+}
+
 // Returns what is missing, or "".
 std::string missing_of_delivery(const AlertStep& step,
                                 const std::vector<AlertIncident>& incidents) {
@@ -122,7 +143,8 @@ std::string missing_of_delivery(const AlertStep& step,
     const std::string name = firing_name(step.group, alert);
     if (!alert.end && !listed(name) && !listed(step.group)) return name;
     for (const AlertIncident& incident : incidents) {
-      if (alert.end && incident.fired.contains(name) && !incident.ended.contains(name)) {
+      if (alert.end && incident.fired.contains(name) && !incident.ended.contains(name) &&
+          !may_be_forgotten(incident, incidents, step.at)) {
         return "the end of " + name + " in " + *incident.names.begin();
       }
     }

@@ -40,6 +40,24 @@ class AlertGroupPlanner {
     }
   }
 
+  // Both sides of the partition get the group's first alert, and one side works on its incident.
+  // Any peer may get the next change.
+  void draw_during(const Fault& cut) {
+    NodeIndex outside = 0;
+    while (std::ranges::count(cut.nodes, outside) > 0) ++outside;
+    const NodeIndex inside = dice_.pick(cut.nodes);
+    const Time first = cut.at + dice_.between(0us, cut.lasts / 2);
+    const auto later = [&] { return first + 1s + dice_.between(0us, cut.lasts / 2); };
+    const std::string alerts = toggle_an_alert(first / 1s);
+    add(AlertAction::kDeliver, first, alerts, inside);
+    add(AlertAction::kDeliver, later(), alerts, outside);
+    const auto action =
+        dice_.pick(std::vector{AlertAction::kResolve, AlertAction::kRename, AlertAction::kAdd});
+    add(action, later(), group_ + 'k', inside);
+    const Time next = later();
+    add(AlertAction::kDeliver, next, toggle_an_alert(next / 1s));
+  }
+
  private:
   // As in Alertmanager, a delivery has all firing alerts, and a resolved one appears only once.
   std::string toggle_an_alert(std::int64_t second) {
@@ -62,10 +80,11 @@ class AlertGroupPlanner {
     }
   }
 
-  void add(AlertAction action, Time at, const std::string& text) {
+  void add(AlertAction action, Time at, const std::string& text,
+           std::optional<NodeIndex> peer = {}) {
     if (at >= options_.length) return;
     AlertStep step{action, at, group_, {}, text};
-    const NodeIndex first = dice_.below(options_.nodes);
+    const NodeIndex first = peer ? *peer : dice_.below(options_.nodes);
     for (std::size_t i = 0; i < kAlertAttempts; ++i) {
       step.peers.push_back((first + i) % options_.nodes);
     }
@@ -98,6 +117,13 @@ std::optional<std::vector<PlannedAlert>> parse_planned_alerts(std::string_view t
   return alerts;
 }
 
+void add_alerts_by_chance(Options& options) {
+  Dice dice(options.seed, "alerts");
+  if (options.members + options.personas + options.incidents > 0 || !dice.chance(1, 7)) return;
+  options.alerts = dice.between(2, 4);
+  focus_on_alerts(options);
+}
+
 void focus_on_alerts(Options& options) {
   focus_on_incidents(options);
   for (const FaultKind kind :
@@ -107,9 +133,14 @@ void focus_on_alerts(Options& options) {
   options.members = 0;
 }
 
-std::vector<AlertStep> draw_alert_steps(const Options& options) {
+std::vector<AlertStep> draw_alert_steps(const Options& options, const std::vector<Fault>& faults) {
+  if (options.alerts == 0) return {};
   std::vector<AlertStep> steps;
   for (std::uint64_t i = 0; i < options.alerts; ++i) AlertGroupPlanner(options, i, steps).draw();
+  std::uint64_t index = options.alerts;
+  for (const Fault& fault : faults) {
+    if (cuts_groups(fault.kind)) AlertGroupPlanner(options, index++, steps).draw_during(fault);
+  }
   std::ranges::stable_sort(steps, {}, &AlertStep::at);
   return steps;
 }

@@ -31,11 +31,16 @@ struct PlannedAlert {
 // Returns nothing unless `text` is a list of alerts, separated by spaces.
 [[nodiscard]] std::optional<std::vector<PlannedAlert>> parse_planned_alerts(std::string_view text);
 
+// Makes alerts the main workload for a share of the seeds that have no operators, personas or
+// incidents.
+void add_alerts_by_chance(Options& options);
 // Makes it the main workload. Removes retention, operators, most other commands, and the faults
 // that destroy acknowledged data.
 void focus_on_alerts(Options& options);
 
-[[nodiscard]] std::vector<AlertStep> draw_alert_steps(const Options& options);
+// Most steps come at random times. In addition, each partition in `faults` gets a group of its own.
+[[nodiscard]] std::vector<AlertStep> draw_alert_steps(const Options& options,
+                                                      const std::vector<Fault>& faults);
 
 [[nodiscard]] std::string words_of(const AlertStep& step);
 

@@ -29,7 +29,7 @@ void draw_persona_settings(Options& options) {
 }
 
 // Draws the steps of one user. Names and photos are unique, so the checker can tell their origin.
-// The exception is one picture that pairs of several users share.
+// The exceptions are one picture that several pairs share, and those of reuse_pictures().
 class UserScript {
  public:
   UserScript(const Options& options, std::uint64_t index, std::vector<PersonaStep>& steps)
@@ -38,12 +38,20 @@ class UserScript {
         dice_(options.seed, "persona user", index),
         steps_(steps) {}
 
-  void draw() {
+  void draw(const std::vector<Fault>& faults) {
     join();
     while (at_ < options_.length) act();
+    for (const Fault& fault : faults) aim_at(fault);
   }
 
  private:
+  // A status often changes again while the calls for the previous one are delayed or repeated.
+  void aim_at(const Fault& fault) {
+    if (!is_about_slack(fault.kind)) return;
+    const Time end = fault.at + std::min<Duration>(fault.lasts, 40s);
+    for (at_ = fault.at; at_ < end;) fill_status(add(PersonaAction::kStatus, 6s));
+  }
+
   PersonaStep& add(PersonaAction action, Duration mean_gap) {
     at_ += 1ms + dice_.exponential(mean_gap);
     const NodeIndex node = info_of(action).is_request ? dice_.below(options_.nodes) : 0;
@@ -119,6 +127,30 @@ class UserScript {
   std::uint64_t labels_ = 0;
 };
 
+// In each partition, an unused picture is due for deletion while some user starts to use it again.
+void reuse_pictures(const Options& options, const std::vector<Fault>& faults,
+                    std::vector<PersonaStep>& steps) {
+  constexpr Duration kDeletedAfter = 1min;
+  constexpr Duration kUsedFor = 5s;
+  Dice dice(options.seed, "picture reuse");
+  std::uint64_t count = 0;
+  for (const Fault& fault : faults) {
+    const auto during = [&] { return fault.at + dice.between(0us, fault.lasts); };
+    const Time removed = during() - kDeletedAfter;
+    if (!cuts_groups(fault.kind) || removed < kUsedFor) continue;
+    const std::string photo = "reused-" + std::to_string(++count);
+    const auto add = [&](PersonaAction action, Time at, const std::string& user) {
+      steps.push_back({action, at, user, dice.below(options.nodes), ':' + photo + ':'});
+      if (action == PersonaAction::kOnboard) steps.back().photo = photo;
+    };
+    const std::string first = persona_user(dice.below(options.personas));
+    add(PersonaAction::kOnboard, removed - kUsedFor, first);
+    add(PersonaAction::kRemove, removed, first);
+    const std::string second = persona_user(dice.below(options.personas));
+    add(PersonaAction::kOnboard, during(), second);
+  }
+}
+
 }  // namespace
 
 bool suits_personas(FaultKind kind) {
@@ -141,9 +173,11 @@ void focus_on_personas(Options& options) {
   draw_persona_settings(options);
 }
 
-std::vector<PersonaStep> draw_persona_steps(const Options& options) {
+std::vector<PersonaStep> draw_persona_steps(const Options& options,
+                                            const std::vector<Fault>& faults) {
   std::vector<PersonaStep> steps;
-  for (std::uint64_t i = 0; i < options.personas; ++i) UserScript(options, i, steps).draw();
+  for (std::uint64_t i = 0; i < options.personas; ++i) UserScript(options, i, steps).draw(faults);
+  if (options.personas > 0) reuse_pictures(options, faults, steps);
   std::erase_if(steps, [&](const PersonaStep& step) { return step.at >= options.length; });
   std::stable_sort(steps.begin(), steps.end(),
                    [](const PersonaStep& a, const PersonaStep& b) { return a.at < b.at; });

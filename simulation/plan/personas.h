@@ -20,7 +20,9 @@ void add_personas_by_chance(Options& options);
 // Makes personas the main workload: removes unsuitable faults and most incident commands.
 void focus_on_personas(Options& options);
 
-[[nodiscard]] std::vector<PersonaStep> draw_persona_steps(const Options& options);
+// Most steps come at random times. Others are aimed at the partitions and Slack faults in `faults`.
+[[nodiscard]] std::vector<PersonaStep> draw_persona_steps(const Options& options,
+                                                          const std::vector<Fault>& faults);
 
 // "UP1" for index 0.
 [[nodiscard]] std::string persona_user(std::uint64_t index);

@@ -128,11 +128,12 @@ std::string with_nodes(std::string_view words, const std::vector<NodeIndex>& nod
 }  // namespace
 
 Plan draw_plan(const Options& options) {
-  Plan plan{options, draw_commands(options), draw_faults(options), {}, draw_persona_steps(options)};
+  Plan plan{options, draw_commands(options), draw_faults(options)};
+  plan.personas = draw_persona_steps(options, plan.faults);
   plan.incidents = draw_incident_steps(options);
   if (options.members > 0) draw_orders(plan);
   plan.models = draw_model_steps(options, plan.faults);
-  plan.alerts = draw_alert_steps(options);
+  plan.alerts = draw_alert_steps(options, plan.faults);
   return plan;
 }
 

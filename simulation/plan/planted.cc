@@ -139,46 +139,49 @@ constexpr std::array kBugs{
                "a board's hash omits the partition warning, so the warning stays after healing"},
     PlantedBug{Bug::kBudgetPilesUp, "budget-piles-up", "slack",
                "unused rate budget accumulates without limit, so calls burst after a quiet period"},
-    PlantedBug{Bug::kTimedOutWriteForgotten,
-               "timed-out-write-forgotten",
-               "slack",
-               "a profile write that times out counts as failed, so its effect passes for the "
-               "user's own change",
-               "--personas",
-               {.personas = 4}},
-    PlantedBug{Bug::kPictureNotRewritten,
-               "picture-not-rewritten",
-               "slack",
-               "a new claim on a stored picture does not write the bytes again, so a concurrent "
-               "deletion destroys the picture",
-               "--personas",
-               {.personas = 4}},
-    PlantedBug{Bug::kLateRecordsNotFolded,
-               "late-records-not-folded",
-               "slack",
-               "read models fold an incident only when its document changes, and miss events that "
-               "replicate later",
-               "--models",
-               {.incidents = 3, .models = 3}},
+    PlantedBug{
+        Bug::kTimedOutWriteForgotten,
+        "timed-out-write-forgotten",
+        "slack",
+        "a profile write that times out is treated as failed, so its effect is mistaken for a "
+        "change by the user",
+        "",
+        {.minutes = 5, .personas = 4}},
+    PlantedBug{
+        Bug::kPictureNotRewritten,
+        "picture-not-rewritten",
+        "slack",
+        "reusing a stored picture does not write its bytes again, so a concurrent deletion on "
+        "another peer destroys it",
+        "",
+        {.minutes = 5, .personas = 4}},
+    PlantedBug{
+        Bug::kLateRecordsNotFolded,
+        "late-records-not-folded",
+        "slack",
+        "read models process an incident only when its document changes, and miss events that "
+        "replicate later",
+        "",
+        {.models = 3}},
     PlantedBug{Bug::kRestartSkipsLog,
                "restart-skips-log",
                "slack",
                "after a restart, read models resume at the end of the log and miss the changes "
-               "since their last round",
-               "--models",
-               {.incidents = 3, .models = 3}},
+               "that they had not yet processed",
+               "",
+               {.models = 3}},
     PlantedBug{Bug::kOpeningOverwritesEdits,
                "opening-overwrites-edits",
                "slack",
-               "an alert opens its incident with ordinary writes, so a repeated opening on another "
-               "peer overrides people's changes",
-               "--alerts",
+               "an alert opens its incident like any new request, so a repeated delivery on "
+               "another peer overrides people's changes",
+               "",
                {.alerts = 3}},
     PlantedBug{Bug::kEarlyResolutionDropped,
                "early-resolution-dropped",
                "slack",
                "a resolution is acknowledged and dropped if its alert has not reached the peer yet",
-               "--alerts",
+               "",
                {.alerts = 3}},
     // node/
     PlantedBug{Bug::kIdPerStore, "id-per-store", "node",
@@ -218,7 +221,7 @@ constexpr std::array kBugs{
 Options BugScenario::applied_to(Options options) const {
   options.length = std::max<Duration>(options.length, std::chrono::minutes(minutes));
   if (store != StoreKind::kMemory) options.store = store;
-  if (members + personas + incidents + models + alerts == 0) return options;
+  if (members == 0 && !has_workload()) return options;
   options.members = std::min(members, options.nodes);
   options.personas = personas;
   options.incidents = incidents;
@@ -244,16 +247,20 @@ std::string BugScenario::flags() const {
 
 std::span<const PlantedBug> planted_bugs() { return kBugs; }
 
+const PlantedBug* find_planted_bug(std::string_view name) {
+  const auto found = std::ranges::find(kBugs, name, &PlantedBug::name);
+  return found == kBugs.end() ? nullptr : &*found;
+}
+
 crdt::Result<void> plant(std::string_view name) {
-  const auto found = std::find_if(kBugs.begin(), kBugs.end(),
-                                  [&](const PlantedBug& bug) { return bug.name == name; });
-  if (found == kBugs.end() && !name.empty()) {
+  const PlantedBug* found = find_planted_bug(name);
+  if (found == nullptr && !name.empty()) {
     return crdt::Error("there is no injected bug called \"" + std::string(name) +
                        "\"; --list-planted lists them");
   }
 #ifdef MUSTER_PLANTED
   crdt::planted_bug.reset();
-  if (found != kBugs.end()) crdt::planted_bug = found->bug;
+  if (found != nullptr) crdt::planted_bug = found->bug;
 #else
   if (!name.empty())
     return crdt::Error(

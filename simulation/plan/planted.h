@@ -22,7 +22,8 @@ struct BugScenario {
   std::uint64_t alerts = 0;
   StoreKind store = StoreKind::kMemory;
 
-  // A scenario that has a workload replaces the workloads of `options`.
+  [[nodiscard]] bool has_workload() const { return personas + incidents + models + alerts > 0; }
+  // A scenario that has members or a workload replaces those of `options`.
   [[nodiscard]] Options applied_to(Options options) const;
   // Returns the same as command-line flags, or "" for the default scenario.
   [[nodiscard]] std::string flags() const;
@@ -38,6 +39,8 @@ struct PlantedBug {
 };
 
 [[nodiscard]] std::span<const PlantedBug> planted_bugs();
+// Returns null if no bug has this name.
+[[nodiscard]] const PlantedBug* find_planted_bug(std::string_view name);
 
 // Enables the bug `name` for the whole process and disables any other. An empty name disables all.
 // Fails if the name is unknown or the build has no injected bugs.

@@ -29,4 +29,15 @@ TEST(PersonaStores, FindsLeftoverPicturesAndUserData) {
   EXPECT_NE(remaining_user_data(view), "");
 }
 
+TEST(PersonaStores, FindsAClaimedPictureWithoutBytes) {
+  StoreView view;
+  const PictureLabels labels{{"abc", "beach"}};
+  auto& leaves = view.documents["picture/abc"].leaves;
+  EXPECT_EQ(claimed_picture_without_bytes(view, labels), "");
+  leaves["claim/1"].emplace_back();
+  EXPECT_EQ(claimed_picture_without_bytes(view, labels), "beach");
+  leaves["data/0/0"].emplace_back().value = picture_of_label("beach");
+  EXPECT_EQ(claimed_picture_without_bytes(view, labels), "");
+}
+
 }  // namespace

@@ -4,9 +4,9 @@
 
 #include <gtest/gtest.h>
 
-#include <algorithm>
 #include <set>
 
+#include "simulation/cli/worker.h"
 #include "simulation/run/run.h"
 
 namespace {
@@ -33,6 +33,19 @@ TEST(PlantedTable, SaysHowManySeedsABugTookAndHowFewEventsShowIt) {
   EXPECT_EQ(line_of(row), begin + "3 seeds | nothing is lost | 40, 2 |");
 }
 
+TEST(PlantedTable, LooksForABugInItsScenarioAndNamesTheFlags) {
+  TableRow row;
+  row.bug = find_planted_bug("early-resolution-dropped");
+  ASSERT_NE(row.bug, nullptr);
+  row.seeds = 3;
+  EXPECT_EQ(line_of(row),
+            "| early-resolution-dropped | slack | not in 3 seeds (`--alerts 3`) |  | |");
+  const Options options = row.bug->scenario.applied_to({.members = 3, .length = 2min});
+  EXPECT_EQ(options, (Options{.length = 2min, .alerts = 3}));
+  EXPECT_EQ(BugScenario{.minutes = 5}.applied_to(options).length, 5min);
+  EXPECT_EQ(BugScenario{}.applied_to(options), options);
+}
+
 #ifdef MUSTER_PLANTED
 
 class QuickBug : public testing::TestWithParam<const char*> {
@@ -43,16 +56,15 @@ class QuickBug : public testing::TestWithParam<const char*> {
 TEST_P(QuickBug, IsFoundWithinTenSeeds) {
   constexpr std::uint64_t kSeedsMax = 10;
   ASSERT_TRUE(plant(GetParam()));
-  const auto bug = std::find_if(planted_bugs().begin(), planted_bugs().end(),
-                                [](const PlantedBug& other) { return other.name == GetParam(); });
   bool found = false;
   for (std::uint64_t seed = 1; seed <= kSeedsMax && !found; ++seed) {
     Options options;
     options.seed = seed;
     options.length = 2min;
     options.faults = *parse_faults("default");
-    options = bug->scenario.applied_to(options);
-    found = run(draw_plan(draw_options(options, false)), {}).failure.has_value();
+    WorkerRequest request;
+    request.options = find_planted_bug(GetParam())->scenario.applied_to(options);
+    found = run(request.make_plan().value(), {}).failure.has_value();
   }
   EXPECT_TRUE(found) << "muster-sim --plant " << GetParam() << " --minutes 2 --seeds 1000";
 }

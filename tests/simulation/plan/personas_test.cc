@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <set>
+
 namespace {
 
 using namespace simulation;
@@ -21,6 +24,35 @@ TEST(PersonaPlan, AddsToSomeSeedsWithoutChangingTheirOtherEvents) {
     EXPECT_EQ(plan, draw_plan(plain));
   }
   EXPECT_EQ(actions.size(), all_persona_actions().size());
+}
+
+// Returns the steps that `fault` adds to a plan with three users.
+std::vector<PersonaStep> steps_aimed_at(const Fault& fault) {
+  const Options options{.seed = 1, .personas = 3};
+  const auto others = draw_persona_steps(options, {});
+  auto steps = draw_persona_steps(options, {fault});
+  std::erase_if(steps,
+                [&](const PersonaStep& step) { return std::ranges::count(others, step) > 0; });
+  return steps;
+}
+
+TEST(PersonaPlan, ReusesARemovedPictureDuringAPartition) {
+  const auto steps = steps_aimed_at({FaultKind::kPartition, 2min, 20s, {0}});
+  ASSERT_EQ(steps.size(), 3U);
+  EXPECT_EQ(steps[1].action, PersonaAction::kRemove);
+  EXPECT_EQ(steps[2].photo, steps[0].photo);
+  EXPECT_GE(steps[2].at, 2min);
+  EXPECT_LE(steps[2].at, 2min + 20s);
+}
+
+TEST(PersonaPlan, HasEveryUserChangeStatusWhenASlackFaultBegins) {
+  std::set<std::string> users;
+  for (const PersonaStep& step : steps_aimed_at({FaultKind::kSlackSilent, 1min, 30s, {0}})) {
+    EXPECT_EQ(step.action, PersonaAction::kStatus);
+    EXPECT_GT(step.at, 1min);
+    users.insert(step.user);
+  }
+  EXPECT_EQ(users.size(), 3U);
 }
 
 TEST(PersonaPlan, NamesWhatIsWrongWithAStep) {

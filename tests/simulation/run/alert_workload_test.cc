@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "simulation/incident/alert_checks.h"
+#include "simulation/plan/alerts.h"
 #include "simulation/run/run.h"
 
 namespace simulation {
@@ -47,6 +48,32 @@ options nodes=3 alerts=2 length_us=45000000
   EXPECT_EQ(run(plan, {}).failure.value_or(Failure{}).detail, "");
 }
 
+// Peer d opens an incident while its clock is behind. If the group forgot that incident first, the
+// repeated delivery at the end would show the resolved alert as firing.
+TEST(AlertRun, RemembersTheNewestIncidentsAfterAClockStep) {
+  const Plan plan = parse_plan(R"plan(
+options seed=112 nodes=4 alerts=2 length_us=390000000
+2:35.983061 alert deliver group=g2 to=b,c,d text=web2@155
+2:40.904284 alert resolve group=g2 to=a,a,b text=g2k160
+3:01.620429 alert deliver group=g2 to=a,a,b text=web1@181 web2@155
+3:05.527981 alert resolve group=g2 to=b,c,d text=g2k185
+4:12.830002 alert deliver group=g2 to=c,d,a text=web1@241 web2@208-252
+4:21.802064 alert resolve group=g2 to=a,a,b text=g2k261
+4:40.613259 alert deliver group=g2 to=a,a,b text=web0@280 web2@264
+4:47.569639 alert resolve group=g2 to=a,a,b text=g2k287
+5:02.740211 alert deliver group=g2 to=a,a,b text=web0@280 web2@264-302
+5:03.190100 fault clock-step for=0:33.105494 nodes=d amount=485 salt=67680693766114
+5:07.422502 alert deliver group=g2 to=d,a,a text=web0@280 web2@307
+5:43.104792 alert deliver group=g2 to=b,c,d text=web2@343
+5:49.414036 alert deliver group=g2 to=b,c,d text=web2@343-349
+5:51.949843 alert resolve group=g2 to=b,c,d text=g2k351
+6:04.727837 alert deliver group=g2 to=b,c,d text=web2@364
+6:19.965761 alert deliver group=g2 to=d,a,a text=web2@343
+)plan")
+                        .value();
+  EXPECT_EQ(run(plan, {}).failure.value_or(Failure{}).detail, "");
+}
+
 TEST(AlertRun, HasAPlanThatSurvivesItsTextAndChangesNoOtherSteps) {
   Plan plan = alert_plan(1);
   EXPECT_EQ(parse_plan(to_text(plan)).value(), plan);
@@ -55,6 +82,57 @@ TEST(AlertRun, HasAPlanThatSurvivesItsTextAndChangesNoOtherSteps) {
   EXPECT_EQ(draw_plan(plan.options), plan);
   EXPECT_EQ(to_text(plan).find("alerts="), std::string::npos);
   EXPECT_FALSE(parse_plan("options alerts=1\n0:01.000000 alert deliver group=g to=a text=web1"));
+}
+
+TEST(AlertRun, DeliversANewGroupToBothSidesOfAPartition) {
+  const Fault cut{FaultKind::kPartition, 10s, 30s, {0}};
+  std::set<NodeIndex> peers;
+  for (const AlertStep& step : draw_alert_steps({.nodes = 2, .alerts = 1}, {cut})) {
+    if (step.group != "g2" || step.action != AlertAction::kDeliver) continue;
+    EXPECT_GE(step.at, cut.at);
+    peers.insert(step.peers.front());
+  }
+  EXPECT_EQ(peers, (std::set<NodeIndex>{0, 1}));
+}
+
+TEST(AlertRun, IsTheWorkloadOfSomeDefaultSeeds) {
+  int with_alerts = 0;
+  for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+    const Options plain = draw_options({.seed = seed, .faults = *parse_faults("default")}, false);
+    Options options = plain;
+    add_alerts_by_chance(options);
+    if (options == plain) continue;
+    ++with_alerts;
+    EXPECT_GT(options.alerts, 0U);
+    EXPECT_EQ(plain.members, 0U);
+    EXPECT_FALSE(options.faults.contains(FaultKind::kWipe));
+  }
+  EXPECT_GT(with_alerts, 0);
+  EXPECT_LT(with_alerts, 25);
+}
+
+TEST(AlertChecks, ExcuseAMissingResolutionOnlyInAnIncidentThatPeersHaveForgotten) {
+  std::vector<AlertIncident> incidents{{.names = {"old"},
+                                        .group = "g",
+                                        .resolved = true,
+                                        .first_resolved = 10,
+                                        .fired = {"g/web@5"}}};
+  const auto add_incident = [&](std::int64_t start) {
+    const std::string name = "g/db@" + std::to_string(start);
+    incidents.push_back({.names = {name},
+                         .group = "g",
+                         .resolved = true,
+                         .first_resolved = start,
+                         .fired = {name}});
+  };
+  const auto fails = [&] {
+    const AlertStep end{AlertAction::kDeliver, 100s, "g", {0}, "web@5-100"};
+    return check_alert_incidents(incidents, {{end, ""}}).has_value();
+  };
+  for (const std::int64_t start : {20, 30, 40, 500}) add_incident(start);
+  EXPECT_TRUE(fails());
+  add_incident(50);
+  EXPECT_FALSE(fails());
 }
 
 TEST(AlertChecks, NoticeEachKindOfViolation) {
