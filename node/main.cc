@@ -13,11 +13,11 @@
 #include <string>
 #include <vector>
 
+#include "node/bench/bench.h"
 #include "node/cli/app/manifest.h"
 #include "node/cli/app/onboard.h"
 #include "node/cli/app/personas.h"
 #include "node/cli/audit/audit.h"
-#include "node/cli/bench/bench.h"
 #include "node/cli/bootstrap/bootstrap.h"
 #include "node/cli/cluster/admins.h"
 #include "node/cli/cluster/init.h"

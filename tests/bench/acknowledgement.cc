@@ -5,7 +5,7 @@
 // third at each peer. Latency counts from the time at which a command was due.
 #include <atomic>
 
-#include "node/cli/bench/load/system.h"
+#include "node/bench/load/system.h"
 #include "tests/bench/arguments.h"
 #include "tests/bench/command_mix.h"
 #include "tests/bench/stopwatch.h"

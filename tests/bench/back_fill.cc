@@ -3,7 +3,7 @@
 // The command handler writes 300 days of incidents into one peer's store, and the other two peers
 // copy them. A model is then applied, so all three peers back-fill it at once, while they serve the
 // commands of the acknowledgement benchmark.
-#include "node/cli/bench/load/system.h"
+#include "node/bench/load/system.h"
 #include "node/os/clock.h"
 #include "tests/bench/arguments.h"
 #include "tests/bench/command_mix.h"

@@ -4,7 +4,7 @@
 #include <array>
 #include <future>
 
-#include "node/cli/bench/load/load.h"
+#include "node/bench/load/load.h"
 #include "tests/cluster/persona/driver.h"
 
 namespace bench {

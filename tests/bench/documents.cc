@@ -2,7 +2,7 @@
 #include "crdt/codec/codec.h"
 #include "crdt/document/edit.h"
 #include "crdt/types/handled_set.h"
-#include "node/cli/bench/load/channel.h"
+#include "node/bench/load/channel.h"
 #include "slack/incident/model/purge.h"
 #include "slack/incident/model/tasks.h"
 #include "tests/bench/stopwatch.h"

@@ -9,8 +9,8 @@
 
 #include "crdt/base/check.h"
 #include "gossip/crypto/noise_keys.h"
-#include "node/cli/bench/load/scratch.h"
-#include "node/cli/bench/load/signed.h"
+#include "node/bench/load/scratch.h"
+#include "node/bench/load/signed.h"
 #include "node/disk/journal_file.h"
 #include "node/disk/lmdb_store.h"
 #include "node/engine/driver.h"

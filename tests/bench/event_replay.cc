@@ -5,8 +5,8 @@
 // GET /events as fast as it can while another sends commands, one at a time.
 #include <future>
 
-#include "node/cli/bench/load/latency.h"
-#include "node/cli/bench/load/system.h"
+#include "node/bench/load/latency.h"
+#include "node/bench/load/system.h"
 #include "node/cli/common/sse_parser.h"
 #include "node/os/clock.h"
 #include "node/state/records.h"

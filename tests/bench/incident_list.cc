@@ -2,8 +2,8 @@
 //
 // The command handler writes the incidents into one peer's store. Once the peer has indexed them,
 // each query is timed over HTTP, with a change before each request.
-#include "node/cli/bench/load/latency.h"
-#include "node/cli/bench/load/system.h"
+#include "node/bench/load/latency.h"
+#include "node/bench/load/system.h"
 #include "node/cli/demo/slack.h"
 #include "node/os/clock.h"
 #include "tests/bench/arguments.h"

@@ -9,7 +9,7 @@
 #include <map>
 #include <thread>
 
-#include "node/cli/bench/load/latency.h"
+#include "node/bench/load/latency.h"
 #include "node/os/clock.h"
 #include "tests/bench/arguments.h"
 #include "tests/bench/stopwatch.h"

@@ -11,7 +11,7 @@
 #include <map>
 #include <set>
 
-#include "node/cli/bench/load/system.h"
+#include "node/bench/load/system.h"
 #include "node/cli/harness/persona_admin.h"
 #include "slack/persona/input/fields.h"
 #include "slack/text/form.h"

@@ -9,7 +9,7 @@
 #include <deque>
 #include <thread>
 
-#include "node/cli/bench/load/latency.h"
+#include "node/bench/load/latency.h"
 #include "node/cli/common/descriptor_limit.h"
 #include "node/cli/common/sse_parser.h"
 #include "node/config/local_access.h"

@@ -5,7 +5,7 @@
 #include "crdt/codec/compact_delta.h"
 #include "gossip/crypto/link_cipher.h"
 #include "gossip/protocol/wire.h"
-#include "node/cli/bench/load/channel.h"
+#include "node/bench/load/channel.h"
 #include "node/state/records.h"
 #include "tests/bench/stopwatch.h"
 #include "tests/support/replica_cluster.h"

@@ -1,0 +1,306 @@
+#include "node/bench/repair.h"
+
+#include <algorithm>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <thread>
+
+#include "gossip/peer/peer.h"
+#include "node/bench/cluster.h"
+#include "node/bench/live.h"
+#include "node/bench/load/disk.h"
+#include "node/bench/load/latency.h"
+#include "node/bench/load/scratch.h"
+#include "node/bench/load/store.h"
+#include "node/bench/load/system.h"
+#include "node/cli/common/slack_request.h"
+#include "node/os/clock.h"
+#include "node/os/rights.h"
+
+namespace node::cli {
+namespace {
+
+using Seconds = std::chrono::duration<double>;
+
+constexpr std::uint64_t kRestarts = 3;
+constexpr std::uint64_t kFills = 3;
+constexpr std::uint64_t kDiffering = 100;
+constexpr std::uint64_t kComparisons = 4;
+constexpr std::uint64_t kTries = 3;  // Of each: probes between peers count, and vary.
+constexpr std::chrono::seconds kLiveAlone{5};
+constexpr std::chrono::minutes kEqualWithin{3};
+constexpr std::chrono::milliseconds kLookEvery{50};
+constexpr std::chrono::milliseconds kStored = gossip::Peer::kStoreCursorsAfter + kLookEvery * 10;
+constexpr std::chrono::milliseconds kQuiet{20};  // Much more than an answer takes here.
+
+class Repair {
+ public:
+  Repair(const BenchRepairOptions& options, BenchProgress& progress)
+      : options_(options), progress_(progress) {}
+
+  crdt::Result<RepairFigures> measure() {
+    figures_.channels = options_.channels;
+    for (const auto part : {&Repair::compare_empty, &Repair::fill, &Repair::restart,
+                            &Repair::fill_peers, &Repair::compare, &Repair::fill_peers_apart}) {
+      if (const auto done = (this->*part)(); !done) return done.error();
+    }
+    return figures_;
+  }
+
+ private:
+  crdt::Result<void> compare_empty();
+  crdt::Result<void> fill();
+  crdt::Result<void> restart();
+  crdt::Result<void> fill_peers_apart();
+  crdt::Result<void> fill_peers();
+  crdt::Result<void> compare();
+
+  crdt::Result<void> begin(const char* folder);
+  crdt::Result<FillFigures> fill_peer(const std::filesystem::path& store);
+  crdt::Result<FillFigures> fill_peers_in(const std::filesystem::path& folder);
+  crdt::Result<double> first_answer();
+  crdt::Result<double> octets_sent();
+  crdt::Result<double> octets_until_equal();
+  void kill_both();
+  BenchStore store_of(int peer) const {
+    return {cluster_->store_of(peer), BenchCluster::kCluster, cluster_->name_of(peer)};
+  }
+
+  const BenchRepairOptions& options_;
+  BenchProgress& progress_;
+  std::unique_ptr<BenchCluster> cluster_;
+  RepairFigures figures_;
+  std::uint64_t live_sent_ = 0;  // Commands of all live traffic so far.
+};
+
+crdt::Result<void> Repair::begin(const char* folder) {
+  auto cluster = BenchCluster::create(options_.folder / folder, options_.binary, 2);
+  if (!cluster) return cluster.error();
+  cluster_ = std::move(*cluster);
+  return {};
+}
+
+void Repair::kill_both() {
+  cluster_->kill(1);
+  cluster_->kill(2);
+}
+
+crdt::Result<double> Repair::octets_sent() {
+  double sum = 0;
+  for (int peer = 1; peer <= 2; ++peer) {
+    const auto status = cluster_->status(peer);
+    if (!status) return status.error();
+    sum += status->at("system").at("link_bytes_sent").get<double>();
+  }
+  return sum;
+}
+
+// What both send from their start until they hold the same and fall silent. Not until each knows
+// what the other covers: that is said two seconds later, and probes would count as repair.
+crdt::Result<double> Repair::octets_until_equal() {
+  kill_both();
+  if (const auto started = cluster_->start_all(); !started) return started.error();
+  if (const auto equal = cluster_->await_equal(2, 1, kEqualWithin); !equal) return equal.error();
+  for (double before = -1;;) {
+    const auto sent = octets_sent();
+    if (!sent || *sent == before) return sent;
+    before = *sent;
+    std::this_thread::sleep_for(kQuiet);
+  }
+}
+
+crdt::Result<void> Repair::compare_empty() {
+  progress_.part("two empty peers");
+  if (const auto begun = begin("empty"); !begun) return begun;
+  // The first time each tells the other how it stands; the second is what every start costs.
+  if (const auto first = octets_until_equal(); !first) return first.error();
+  for (std::uint64_t i = 0; i < kTries; ++i) {
+    const auto octets = octets_until_equal();
+    if (!octets) return octets.error();
+    figures_.empty_octets = i == 0 ? *octets : std::min(figures_.empty_octets, *octets);
+  }
+  kill_both();
+  return {};
+}
+
+crdt::Result<void> Repair::fill() {
+  progress_.part("making a store, channels");
+  if (const auto begun = begin("full"); !begun) return begun;
+  if (const auto made = make_dir(cluster_->store_of(1)); !made) return made;
+  const auto show = [this](std::uint64_t done) { progress_.show(done, options_.channels); };
+  if (const auto filled = fill_store(store_of(1), options_.channels, show); !filled) return filled;
+  std::error_code unknown;
+  const auto size = std::filesystem::file_size(cluster_->store_of(1) / "data.mdb", unknown);
+  figures_.store_mib = unknown ? 0 : static_cast<double>(size) / (1 << 20);
+  return cluster_->start(1);
+}
+
+// Seconds from the start of the process until a command is answered.
+crdt::Result<double> Repair::first_answer() {
+  const crdt::Instant began = read_clock().steady;
+  if (const auto started = cluster_->start(1); !started) return started.error();
+  SlashCommand command;
+  command.channel_id = "C000000001";
+  command.trigger_id = fresh_trigger_id();
+  command.text = "add after the crash";
+  HttpClient client("127.0.0.1", cluster_->slack_port(1), BenchCluster::kAnswerWithin);
+  const auto answer = client.call(signed_call(command, cluster_->signing_secret()));
+  const Seconds took = read_clock().steady - began;
+  if (!answer) return answer.error();
+  if (answer->status != 200) return crdt::Error("the restarted peer refuses: " + answer->body);
+  return took.count();
+}
+
+crdt::Result<void> Repair::restart() {
+  progress_.part("kill -9 of a peer that holds it");
+  std::vector<double> times;
+  for (std::uint64_t i = 0; i < kRestarts; ++i) {
+    cluster_->kill(1);
+    const auto took = first_answer();
+    if (!took) return took.error();
+    times.push_back(*took);
+  }
+  figures_.restart_s = median(times);
+  return {};
+}
+
+// Each peer has a core of its own, as on a machine of its own: the kernel lets one wait for a core
+// that the other one keeps busy while another core is idle.
+crdt::Result<FillFigures> Repair::fill_peer(const std::filesystem::path& store) {
+  cluster_->kill(2);
+  if (const auto made = make_dir(store); !made) return made.error();
+  std::error_code error;
+  // The link alone: the disk would be busy with removing the last store.
+  std::filesystem::remove(cluster_->store_of(2), error);
+  std::filesystem::create_directory_symlink(std::filesystem::absolute(store), cluster_->store_of(2),
+                                            error);
+  if (error) {
+    return crdt::Error("cannot give the new peer " + store.string() + ": " + error.message());
+  }
+  figures_.own_cores = run_on_core(cluster_->pid_of(1), 0);
+  auto alone = LiveTraffic::start(*cluster_, 1, live_sent_);
+  if (!alone) return alone.error();
+  std::this_thread::sleep_for(kLiveAlone);
+  const auto before = (*alone)->end();
+  if (!before) return before.error();
+  live_sent_ = (*alone)->sent();
+  auto live = LiveTraffic::start(*cluster_, 1, live_sent_);
+  if (!live) return live.error();
+  const crdt::Instant began = read_clock().steady;
+  if (const auto started = cluster_->start(2); !started) return started.error();
+  figures_.own_cores = run_on_core(cluster_->pid_of(2), 1) && figures_.own_cores;
+  for (bool filled = false; !filled;) {
+    std::this_thread::sleep_for(kLookEvery);
+    const auto status = cluster_->status(2);
+    if (!status) return status.error();
+    const auto documents = status->at("documents").get<std::uint64_t>();
+    progress_.show(documents, options_.channels);
+    filled = documents >= options_.channels &&
+             status->at("peers").at(0).at("our_cursor").get<std::uint64_t>() > 0;
+    if (read_clock().steady - began > kEqualWithin) return crdt::Error("the new peer stays empty");
+  }
+  const Seconds took = read_clock().steady - began;
+  const auto during = (*live)->end();
+  if (!during) return during.error();
+  live_sent_ = (*live)->sent();
+  figures_.live_at_once = (*live)->at_once();
+  return FillFigures{took.count(), before->p99_ms, during->p99_ms};
+}
+
+// A disk that is busy for others keeps a few requests waiting, which is a p99 of few seconds: so
+// the middle of several fills.
+crdt::Result<FillFigures> Repair::fill_peers_in(const std::filesystem::path& folder) {
+  std::vector<double> took, alone, during;
+  for (std::uint64_t i = 1; i <= kFills; ++i) {
+    const std::string number = std::to_string(i);
+    progress_.part("filling empty peer " + number + " of " + std::to_string(kFills) +
+                   ", documents");
+    const auto filled = fill_peer(folder / ("filled-" + number));
+    if (!filled) return filled.error();
+    took.push_back(filled->took_s);
+    alone.push_back(filled->live_p99_alone_ms);
+    during.push_back(filled->live_p99_during_ms);
+  }
+  return FillFigures{median(took), median(alone), median(during), is_in_memory(folder)};
+}
+
+// On one disk each sync of the first peer waits for what the second one is writing.
+crdt::Result<void> Repair::fill_peers_apart() {
+  if (options_.other_disk.empty()) return {};
+  const auto folder = ScratchFolder::make_anywhere(options_.other_disk, false);
+  if (!folder) return folder.error();
+  if (const auto started = cluster_->start(1); !started) return started;
+  const auto filled = fill_peers_in((*folder)->path());
+  kill_both();
+  if (!filled) return filled.error();
+  figures_.other_disk = *filled;
+  return {};
+}
+
+crdt::Result<void> Repair::fill_peers() {
+  const auto filled = fill_peers_in(options_.folder);
+  if (!filled) return filled.error();
+  figures_.fill = *filled;
+  figures_.rss_anon_mib = rss_anon_mib(cluster_->pid_of(1)).value_or(0);
+  figures_.rss_anon_filled_mib = rss_anon_mib(cluster_->pid_of(2)).value_or(0);
+  return {};
+}
+
+crdt::Result<void> Repair::compare() {
+  progress_.part("comparing");
+  std::uint64_t comparisons = 0;
+  std::uint64_t rounds = 0;  // Of changes.
+  const auto compare_once = [&](bool cursors, bool differ, double& octets,
+                                double& payload) -> crdt::Result<void> {
+    if (cursors) {
+      if (const auto told = cluster_->await_links(kEqualWithin); !told) return told;
+      std::this_thread::sleep_for(kStored);
+    }
+    progress_.show(++comparisons, kTries * kComparisons);
+    kill_both();
+    for (int peer = 1; peer <= 2 && !cursors; ++peer) {
+      if (const auto erased = erase_cursors(store_of(peer)); !erased) return erased;
+    }
+    if (differ) {
+      const auto changed = change_store(store_of(1), options_.channels,
+                                        std::min(kDiffering, options_.channels), rounds++);
+      if (!changed) return changed.error();
+      payload = static_cast<double>(*changed);
+    }
+    const auto sent = octets_until_equal();
+    if (!sent) return sent.error();
+    octets = *sent;
+    return {};
+  };
+  const auto compare = [&](bool cursors, bool differ, double& octets, double& payload) {
+    crdt::Result<void> done;
+    for (std::uint64_t i = 0; done && i < kTries; ++i) {
+      double sent = 0;
+      double changes = 0;
+      done = compare_once(cursors, differ, sent, changes);
+      if (i > 0 && sent - changes >= octets - payload) continue;
+      octets = sent;
+      payload = changes;
+    }
+    return done;
+  };
+  double none = 0;
+  auto done = compare(true, false, figures_.cursor_same_octets, none);
+  if (done) done = compare(true, true, figures_.cursor_differ_octets, figures_.differing_octets);
+  if (done) done = compare(false, false, figures_.bare_same_octets, none);
+  if (done) {
+    done = compare(false, true, figures_.bare_differ_octets, figures_.bare_differing_octets);
+  }
+  kill_both();
+  return done;
+}
+
+}  // namespace
+
+crdt::Result<RepairFigures> bench_repair(const BenchRepairOptions& options,
+                                         BenchProgress& progress) {
+  return Repair(options, progress).measure();
+}
+
+}  // namespace node::cli
