@@ -145,8 +145,8 @@ muster_library(picture_codec "${codec_sources}" crdt)
 target_link_libraries(picture_codec PRIVATE PkgConfig::CODECS)
 
 muster_embed(demo_files node/cli/demo/browser)
-set(completion ${CMAKE_SOURCE_DIR}/node/cli/completion)
-muster_embed(completion_scripts node/cli/completion bash=${completion}/bash.sh
+set(completion ${CMAKE_SOURCE_DIR}/node/cli/program)
+muster_embed(completion_scripts node/cli/program bash=${completion}/bash.sh
              zsh=${completion}/muster.zsh fish=${completion}/muster.fish)
 
 muster_sources(node_sources node)

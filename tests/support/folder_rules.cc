@@ -33,7 +33,7 @@ const std::vector<std::string_view> kFolderOrder = {
     "node/s3", "node/picture", "node/telemetry", "node/socket", "node/config", "node/backup",
     "node/backup/s3", "node/server", "node/cli/common", "node/cli/diagnose", "node/cli/cluster",
     "node/cli/data", "node/cli/app", "node/cli/setup", "node/cli/bootstrap", "node/cli/audit",
-    "node/cli/completion", "node/cli/models", "node/cli/incident", "node/cli/harness",
+    "node/cli/program", "node/cli/models", "node/cli/incident", "node/cli/harness",
     "node/cli/demo", "node/cli/demo/browser", "node/bench/load", "node/bench", "node",
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",

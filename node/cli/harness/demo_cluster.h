@@ -21,10 +21,10 @@
 #include "crdt/base/result.h"
 #include "gossip/crypto/noise_keys.h"
 #include "node/cli/common/admin_client.h"
-#include "node/cli/harness/child_process.h"
 #include "node/cli/harness/peer_status.h"
 #include "node/cli/harness/relay.h"
 #include "node/net/http_client.h"
+#include "node/os/child_process.h"
 
 namespace node::cli {
 

@@ -21,8 +21,8 @@
 #include <vector>
 
 #include "crdt/base/result.h"
-#include "node/cli/harness/child_process.h"
 #include "node/cli/harness/peer_status.h"
+#include "node/os/child_process.h"
 #include "tests/cluster/faults/relay.h"
 #include "tests/support/process.h"
 

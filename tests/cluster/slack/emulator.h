@@ -11,8 +11,8 @@
 #include <string_view>
 #include <vector>
 
-#include "node/cli/harness/child_process.h"
 #include "node/cli/harness/consent.h"
+#include "node/os/child_process.h"
 #include "tests/support/process.h"
 
 namespace tests {

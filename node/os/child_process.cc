@@ -1,4 +1,4 @@
-#include "node/cli/harness/child_process.h"
+#include "node/os/child_process.h"
 
 #include <fcntl.h>
 #include <linux/close_range.h>

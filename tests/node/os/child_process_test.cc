@@ -1,4 +1,4 @@
-#include "node/cli/harness/child_process.h"
+#include "node/os/child_process.h"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>

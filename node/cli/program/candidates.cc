@@ -1,4 +1,4 @@
-#include "node/cli/completion/candidates.h"
+#include "node/cli/program/candidates.h"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>

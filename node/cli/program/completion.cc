@@ -1,11 +1,11 @@
-#include "node/cli/completion/completion.h"
+#include "node/cli/program/completion.h"
 
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
 #include <span>
 
-#include "node/cli/completion/candidates.h"
+#include "node/cli/program/candidates.h"
 #include "node/web/embedded.h"
 
 namespace node {
