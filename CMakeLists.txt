@@ -150,7 +150,8 @@ muster_embed(completion_scripts node/cli/program bash=${completion}/bash.sh
              zsh=${completion}/muster.zsh fish=${completion}/muster.fish)
 
 muster_sources(node_sources node)
-list(REMOVE_ITEM node_sources ${replica_sources} ${lmdb_sources} ${codec_sources}
+muster_sources(bench_sources node/bench)
+list(REMOVE_ITEM node_sources ${replica_sources} ${lmdb_sources} ${codec_sources} ${bench_sources}
                               ${CMAKE_CURRENT_SOURCE_DIR}/node/main.cc)
 muster_library(node "${node_sources}" lmdb_store CLI11::CLI11 CURL::libcurl OpenSSL::SSL
                PkgConfig::EDIT picture_codec demo_files completion_scripts)
@@ -173,6 +174,14 @@ endfunction()
 add_executable(muster node/main.cc)
 target_link_libraries(muster PRIVATE node)
 use_jemalloc(muster)
+
+# `muster bench` runs this program. The server does not link the library.
+list(REMOVE_ITEM bench_sources ${CMAKE_CURRENT_SOURCE_DIR}/node/bench/main.cc)
+muster_library(benchmarks "${bench_sources}" node)
+add_executable(muster-bench node/bench/main.cc)
+target_link_libraries(muster-bench PRIVATE benchmarks)
+use_jemalloc(muster-bench)
+add_dependencies(muster-bench muster)
 
 # A separate library for the gossip tests: linking the simulator would replace parts of libsodium.
 muster_library(link_tap simulation/cluster/link_tap.cc gossip)

@@ -1,19 +1,12 @@
 // The `muster` program. Each subcommand is defined in node/cli.
-#include <sodium.h>
 #include <sys/prctl.h>
 
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <csignal>
-#include <exception>
 #include <initializer_list>
-#include <iostream>
-#include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
-#include "node/bench/bench.h"
 #include "node/cli/app/manifest.h"
 #include "node/cli/app/onboard.h"
 #include "node/cli/app/personas.h"
@@ -27,7 +20,6 @@
 #include "node/cli/cluster/serve.h"
 #include "node/cli/cluster/sign_ins.h"
 #include "node/cli/common/command.h"
-#include "node/cli/common/help_format.h"
 #include "node/cli/data/backup.h"
 #include "node/cli/data/config.h"
 #include "node/cli/data/events.h"
@@ -43,10 +35,10 @@
 #include "node/cli/incident/ir.h"
 #include "node/cli/models/apply.h"
 #include "node/cli/models/models.h"
+#include "node/cli/program/bench_launcher.h"
 #include "node/cli/program/completion.h"
+#include "node/cli/program/program.h"
 #include "node/cli/setup/setup.h"
-#include "node/config/reader.h"
-#include "node/core/version.h"
 #include "node/picture/worker.h"
 
 extern "C" {
@@ -55,34 +47,6 @@ const char* malloc_conf = "narenas:1";
 }
 
 namespace {
-
-std::string no_command(const std::string& typed, const std::vector<std::string>& known,
-                       const std::string& above) {
-  const std::string nearest = node::nearest_of(typed, known);
-  return "there is no command \"" + typed + "\"" +
-         (nearest.empty() ? "" : "; did you mean \"" + nearest + "\"?") + " (" + above +
-         " --help lists them all)";
-}
-
-// Before CLI11 sees the line: it only lists what was left over, or asks for a subcommand.
-std::optional<std::string> unknown_command(const CLI::App& app, int argc, char** argv) {
-  const CLI::App* above = &app;
-  std::string path = app.get_name();
-  for (int i = 1; i < argc && argv[i][0] != '-'; ++i) {
-    const std::string typed = argv[i];
-    std::vector<std::string> known;
-    for (const CLI::App* command : above->get_subcommands({})) {
-      if (!command->get_name().empty()) known.push_back(command->get_name());  // No option group.
-    }
-    if (known.empty()) return std::nullopt;
-    if (std::find(known.begin(), known.end(), typed) == known.end()) {
-      return no_command(typed, known, path);
-    }
-    above = above->get_subcommand(typed);
-    path += " " + typed;
-  }
-  return std::nullopt;
-}
 
 // Commands are listed as they are added, by group.
 void add_commands(CLI::App& app, node::cli::Action& action) {
@@ -105,22 +69,7 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   group("Configure your shell", {add_completion});
 }
 
-// Says what is wrong with the line, and where it says how it is written.
-int refuse(const CLI::App& app, const CLI::ParseError& error) {
-  std::string command = app.get_name();
-  for (auto typed = app.get_subcommands(); !typed.empty();) {
-    command += " " + typed.front()->get_name();
-    typed = typed.front()->get_subcommands();
-  }
-  return node::cli::failed(crdt::Error(std::string(error.what()) + "; see " + command + " --help"),
-                           node::cli::kUnusable);
-}
-
-int run(int argc, char** argv) {
-  CLI::App app("Muster: a leaderless cluster that runs a Slack app.", "muster");
-  app.formatter(std::make_shared<node::cli::HelpFormat>());
-  app.require_subcommand(1);
-  app.set_version_flag("--version", "muster " + std::string(node::kVersion));
+void define_muster(CLI::App& app, node::cli::Action& action) {
   app.footer(
       "Each command's --help shows an example. Commands find the local peer through --config,\n"
       "MUSTER_CONFIG or /var/lib/muster/config.json. The file name - means standard input or\n"
@@ -130,27 +79,7 @@ int run(int argc, char** argv) {
       "  1  The operation failed\n"
       "  2  Invalid arguments, configuration or store\n"
       "  3  The change was made, but fewer peers confirmed it than --wait requires");
-  node::cli::Action action;
   add_commands(app, action);
-  if (argc < 2) {
-    std::cerr << app.help();
-    return node::cli::kUnusable;
-  }
-  if (argv[1] == node::cli::kCompleteArgument) {
-    node::cli::print_completions(app, {argv + 2, argv + argc});
-    return node::cli::kDone;
-  }
-  if (const auto unknown = unknown_command(app, argc, argv)) {
-    return node::cli::failed(crdt::Error(*unknown), node::cli::kUnusable);
-  }
-  try {
-    app.parse(argc, argv);
-  } catch (const CLI::Success& wanted) {  // --help and --version.
-    return app.exit(wanted);
-  } catch (const CLI::ParseError& error) {
-    return refuse(app, error);
-  }
-  return action ? action() : node::cli::kUnusable;
 }
 
 }  // namespace
@@ -161,16 +90,7 @@ int main(int argc, char** argv) {
   // Log rotation may signal every process named muster. Only a running server reacts.
   std::signal(SIGUSR1, SIG_IGN);
   if (argc == 2 && argv[1] == node::kPictureWorkerArgument) return node::picture_worker_main();
-  try {
-    if (sodium_init() < 0) {
-      std::cerr << "muster: libsodium cannot be used on this machine\n";
-      return node::cli::kFailed;
-    }
-    const int code = run(argc, argv);
-    if (std::cout.flush() || code != node::cli::kDone) return code;
-    return node::cli::failed(crdt::Error("cannot write to standard output; its disk may be full"));
-  } catch (const std::exception& error) {
-    std::cerr << "muster: " << error.what() << "\n";
-    return node::cli::kFailed;
-  }
+  const std::vector<std::string> words(argv + 1, argv + argc);
+  if (node::cli::is_bench_line(words)) return node::cli::exec_bench(words);
+  return node::cli::run_program(define_muster, words);
 }

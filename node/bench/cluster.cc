@@ -16,7 +16,7 @@
 #include "node/os/entropy.h"
 #include "node/os/rights.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 constexpr std::chrono::milliseconds kAskEvery{100};  // While nothing is measured.
@@ -56,7 +56,7 @@ bool is_settled(const nlohmann::json& status) {
 
 crdt::Result<std::unique_ptr<BenchCluster>> BenchCluster::create(
     const std::filesystem::path& folder, const std::filesystem::path& binary, int peers) {
-  raise_descriptor_limit();  // Each peer's admin client holds several descriptors.
+  cli::raise_descriptor_limit();  // Each peer's admin client holds several descriptors.
   std::unique_ptr<BenchCluster> cluster(new BenchCluster(binary));
   if (const auto done = cluster->lay_out(folder, peers); !done) return done.error();
   return cluster;
@@ -73,12 +73,12 @@ const BenchCluster::Peer& BenchCluster::at(int peer) const {
 }
 
 crdt::Result<void> BenchCluster::lay_out(const std::filesystem::path& folder, int peers) {
-  const auto ports = free_loopback_ports(3 * static_cast<std::size_t>(peers));
+  const auto ports = cli::free_loopback_ports(3 * static_cast<std::size_t>(peers));
   if (!ports) return ports.error();
   crdt::Rng rng(seed_from_system());
   operator_seed_ = gossip::draw_signing_seed(rng);
   signing_secret_ = crdt::to_hex(crdt::big_endian(rng.next()));
-  NodeFiles files;
+  cli::NodeFiles files;
   files.cluster = kCluster;
   files.signing_secret = signing_secret_;
   rng.fill(files.cluster_secret.bytes);
@@ -89,15 +89,15 @@ crdt::Result<void> BenchCluster::lay_out(const std::filesystem::path& folder, in
     Peer peer;
     peer.folder = folder / ("peer-" + std::to_string(number));
     if (const auto made = make_dir(peer.folder); !made) return made;
-    const auto identity = identity_in(peer.folder);
+    const auto identity = cli::identity_in(peer.folder);
     if (!identity) return identity.error();
     identities.push_back(*identity);
     const std::string name = "peer-" + std::to_string(number);
     peer.member = {public_key_of(*identity),
                    verify_key_of(*identity),
                    name,
-                   loopback_address((*ports)[peers_.size()]),
-                   default_letter(name),
+                   cli::loopback_address((*ports)[peers_.size()]),
+                   cli::default_letter(name),
                    gossip::RosterState::kActive,
                    1};
     files.membership->entries.push_back(
@@ -112,8 +112,8 @@ crdt::Result<void> BenchCluster::lay_out(const std::filesystem::path& folder, in
     files.letter = peer.member.letter;
     files.address = peer.member.address;
     files.identity = identities[i];
-    files.listens = {peer.member.address, loopback_address(peer.slack_port),
-                     loopback_address((*ports)[2 * peers_.size() + i])};
+    files.listens = {peer.member.address, cli::loopback_address(peer.slack_port),
+                     cli::loopback_address((*ports)[2 * peers_.size() + i])};
     if (const auto written = write_files(files); !written) return written;
   }
   return {};
@@ -135,13 +135,13 @@ std::vector<pid_t> BenchCluster::processes() const {
 crdt::Result<void> BenchCluster::start(int number) {
   Peer& peer = at(number);
   peer.admin.reset();
-  auto process =
-      start_serving(binary_, peer.folder / "config.json", peer.folder / "output", kReadyWithin);
+  auto process = cli::start_serving(binary_, peer.folder / "config.json", peer.folder / "output",
+                                    kReadyWithin);
   if (!process) return crdt::Error(peer.member.name + ": " + process.error().message);
   peer.process = std::move(*process);
-  AdminOptions options;
+  cli::AdminOptions options;
   options.data = store_of(number);
-  auto client = AdminClient::open(options, kAnswerWithin);
+  auto client = cli::AdminClient::open(options, kAnswerWithin);
   if (!client) return client.error();
   peer.admin.emplace(std::move(*client));
   return {};
@@ -161,7 +161,7 @@ void BenchCluster::kill(int number) {
   peer.admin.reset();
 }
 
-AdminClient& BenchCluster::admin(int peer) {
+cli::AdminClient& BenchCluster::admin(int peer) {
   CHECK(at(peer).admin);
   return *at(peer).admin;
 }
@@ -231,4 +231,4 @@ void BenchCluster::read_logs(const OnLine& on_line) {
   }
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -25,7 +25,7 @@
 #include "node/cli/common/admin_client.h"
 #include "node/os/child_process.h"
 
-namespace node::cli {
+namespace node::bench {
 
 class BenchCluster {
  public:
@@ -54,7 +54,7 @@ class BenchCluster {
   void kill(int peer);  // SIGKILL
 
   // REQUIRES it was started.
-  [[nodiscard]] AdminClient& admin(int peer);
+  [[nodiscard]] cli::AdminClient& admin(int peer);
   [[nodiscard]] crdt::Result<nlohmann::json> status(int peer) {
     return admin(peer).ask("GET", "/status");
   }
@@ -80,8 +80,8 @@ class BenchCluster {
     std::filesystem::path folder;
     std::uint16_t slack_port = 0;
     std::uintmax_t log_read = 0;  // Of its output.
-    std::optional<ChildProcess> process;
-    std::optional<AdminClient> admin;
+    std::optional<cli::ChildProcess> process;
+    std::optional<cli::AdminClient> admin;
   };
 
   explicit BenchCluster(std::filesystem::path binary) : binary_(std::move(binary)) {}
@@ -96,4 +96,4 @@ class BenchCluster {
   std::vector<Peer> peers_;
 };
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -4,7 +4,7 @@
 
 #include "node/bench/load/table.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 constexpr double kDurableShareMin = 0.8;  // Of raw LMDB at the same batch.
@@ -141,4 +141,4 @@ std::string to_table(const BenchFigures& figures) {
   return table.take();
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -10,7 +10,7 @@
 
 #include "node/bench/load/latency.h"
 
-namespace node::cli {
+namespace node::bench {
 
 // What the same machine does without Muster, in the same run.
 struct Anchors {
@@ -55,4 +55,4 @@ struct CpuLimit {
 
 [[nodiscard]] std::string to_table(const BenchFigures& figures);
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -9,7 +9,7 @@
 #include "node/bench/load/store.h"
 #include "slack/inbound/request.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 constexpr std::uint64_t kLiveChannels = 1'000;
@@ -58,4 +58,4 @@ void LiveTraffic::run() {
   }
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

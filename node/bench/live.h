@@ -17,7 +17,7 @@
 #include "node/bench/load/load.h"
 #include "node/cli/common/slack_request.h"
 
-namespace node::cli {
+namespace node::bench {
 
 class LiveTraffic {
  public:
@@ -58,4 +58,4 @@ class LiveTraffic {
   std::thread thread_;  // Last: it uses all of them.
 };
 
-}  // namespace node::cli
+}  // namespace node::bench

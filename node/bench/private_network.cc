@@ -14,7 +14,7 @@
 #include <sstream>
 #include <string>
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 crdt::Error network_failed(const char* what) {
@@ -72,4 +72,4 @@ std::optional<LoopbackCount> loopback_count() {
   return loopback_count_in(text);
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -11,7 +11,7 @@
 
 #include "crdt/base/result.h"
 
-namespace node::cli {
+namespace node::bench {
 
 // REQUIRES that no other thread was started.
 [[nodiscard]] crdt::Result<void> enter_private_network();
@@ -26,4 +26,4 @@ struct LoopbackCount {
 [[nodiscard]] std::optional<LoopbackCount> loopback_count_in(std::string_view proc_net_dev);
 [[nodiscard]] std::optional<LoopbackCount> loopback_count();  // Of the calling thread's network.
 
-}  // namespace node::cli
+}  // namespace node::bench

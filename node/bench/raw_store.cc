@@ -16,7 +16,7 @@
 #include "slack/inbound/request.h"
 #include "slack/inbound/signature.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 constexpr const char* kSecret = "a secret of this process only";
@@ -67,14 +67,14 @@ class Node {
   }
 
   // What it wrote; nothing where the command changed nothing.
-  RecordedWrites serve(const SlashCommand& command) {
+  RecordedWrites serve(const cli::SlashCommand& command) {
     const crdt::Now now = read_clock();
     HttpRequest request;
     request.exchange = ExchangeId{++exchange_};
     request.method = "POST";
     request.target = slack::kCommandsPath;
     request.content_type = "application/x-www-form-urlencoded";
-    request.body = form_of(command);
+    request.body = cli::form_of(command);
     request.timestamps = {std::to_string(
         std::chrono::floor<std::chrono::seconds>(now.wall.time_since_epoch()).count())};
     request.signatures = {signer_.sign(request.timestamps.front(), request.body)};
@@ -207,4 +207,4 @@ crdt::Result<RawRate> raw_commit_rate(const std::filesystem::path& folder,
       std::chrono::duration<double, std::micro>(*cpu_ended - *cpu_began).count() / count};
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -21,7 +21,7 @@
 #include "crdt/base/result.h"
 #include "node/bench/load/workload.h"
 
-namespace node::cli {
+namespace node::bench {
 
 // The puts of one request in order; no value: the key is erased.
 using RecordedWrites = std::vector<std::pair<crdt::Bytes, std::optional<crdt::Bytes>>>;
@@ -49,4 +49,4 @@ struct RawRate {
                                                     const Recording& recording, std::size_t batch,
                                                     std::chrono::milliseconds duration);
 
-}  // namespace node::cli
+}  // namespace node::bench

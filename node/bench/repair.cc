@@ -18,7 +18,7 @@
 #include "node/os/clock.h"
 #include "node/os/rights.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 using Seconds = std::chrono::duration<double>;
@@ -140,12 +140,12 @@ crdt::Result<void> Repair::fill() {
 crdt::Result<double> Repair::first_answer() {
   const crdt::Instant began = read_clock().steady;
   if (const auto started = cluster_->start(1); !started) return started.error();
-  SlashCommand command;
+  cli::SlashCommand command;
   command.channel_id = "C000000001";
-  command.trigger_id = fresh_trigger_id();
+  command.trigger_id = cli::fresh_trigger_id();
   command.text = "add after the crash";
   HttpClient client("127.0.0.1", cluster_->slack_port(1), BenchCluster::kAnswerWithin);
-  const auto answer = client.call(signed_call(command, cluster_->signing_secret()));
+  const auto answer = client.call(cli::signed_call(command, cluster_->signing_secret()));
   const Seconds took = read_clock().steady - began;
   if (!answer) return answer.error();
   if (answer->status != 200) return crdt::Error("the restarted peer refuses: " + answer->body);
@@ -303,4 +303,4 @@ crdt::Result<RepairFigures> bench_repair(const BenchRepairOptions& options,
   return Repair(options, progress).measure();
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -15,7 +15,7 @@
 #include "node/bench/load/progress.h"
 #include "node/bench/replication_figures.h"
 
-namespace node::cli {
+namespace node::bench {
 
 struct BenchRepairOptions {
   std::filesystem::path folder;
@@ -27,4 +27,4 @@ struct BenchRepairOptions {
 [[nodiscard]] crdt::Result<RepairFigures> bench_repair(const BenchRepairOptions& options,
                                                        BenchProgress& progress);
 
-}  // namespace node::cli
+}  // namespace node::bench

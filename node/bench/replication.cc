@@ -20,13 +20,12 @@
 #include "node/bench/serf.h"
 #include "node/os/clock.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 using Seconds = std::chrono::duration<double>;
 using Milliseconds = std::chrono::duration<double, std::milli>;
 
-constexpr const char* kBinary = "/proc/self/exe";
 constexpr std::chrono::milliseconds kAnchorTime{1000};
 constexpr std::chrono::seconds kLinkedWithin{60};
 constexpr std::chrono::seconds kSeenWithin{30};
@@ -87,7 +86,7 @@ class Run {
 
 crdt::Result<void> Run::start() {
   progress_.part("starting peers");
-  auto cluster = BenchCluster::create(folder_, kBinary, static_cast<int>(options_.peers));
+  auto cluster = BenchCluster::create(folder_, options_.binary, static_cast<int>(options_.peers));
   if (!cluster) return cluster.error();
   cluster_ = std::move(*cluster);
   const crdt::Instant began = read_clock().steady;
@@ -315,7 +314,7 @@ crdt::Result<void> Run::beside() {
 crdt::Result<void> Run::repair() {
   if (options_.channels == 0) return {};
   const auto repaired =
-      bench_repair({folder_, kBinary, options_.channels, options_.other_disk}, progress_);
+      bench_repair({folder_, options_.binary, options_.channels, options_.other_disk}, progress_);
   if (!repaired) return repaired.error();
   figures_.repair = *repaired;
   return {};
@@ -327,4 +326,4 @@ crdt::Result<ReplicationFigures> bench_replication(const BenchReplicationOptions
   return Run(options).measure();
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

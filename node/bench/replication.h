@@ -10,14 +10,16 @@
 #pragma once
 
 #include <cstdint>
+#include <filesystem>
 #include <string>
 
 #include "crdt/base/result.h"
 #include "node/bench/replication_figures.h"
 
-namespace node::cli {
+namespace node::bench {
 
 struct BenchReplicationOptions {
+  std::filesystem::path binary;  // The `muster` program that the peers run.
   std::uint64_t peers = 3;
   std::uint64_t writes = 100;
   double idle_seconds = 20;  // 0 leaves the idle peers out.
@@ -32,4 +34,4 @@ struct BenchReplicationOptions {
 [[nodiscard]] crdt::Result<ReplicationFigures> bench_replication(
     const BenchReplicationOptions& options);
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -4,7 +4,7 @@
 
 #include "node/bench/load/table.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 constexpr double kCrashSecondsMax = 5;
@@ -278,4 +278,4 @@ std::string to_table(const ReplicationFigures& figures) {
   return table.take();
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace node::cli {
+namespace node::bench {
 
 // How long until every peer had a write: of each write the slowest peer.
 struct SpreadFigures {
@@ -111,4 +111,4 @@ struct SpreadLimit {
 [[nodiscard]] std::string to_json(const ReplicationFigures& figures);
 [[nodiscard]] std::string to_table(const ReplicationFigures& figures);
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -18,7 +18,7 @@
 #include "node/os/named_file.h"
 #include "slack/inbound/request.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 using std::chrono::microseconds;
@@ -122,11 +122,12 @@ class OwnCluster {
  public:
   static crdt::Result<std::unique_ptr<OwnCluster>> start(const BenchRequestsOptions& options,
                                                          const std::filesystem::path& folder) {
-    DemoCluster::Options wanted;
+    cli::DemoCluster::Options wanted;
     wanted.folder = folder;
+    wanted.binary = options.binary;
     wanted.peers = static_cast<int>(options.peers);
     wanted.relayed = false;
-    auto made = DemoCluster::create(wanted);
+    auto made = cli::DemoCluster::create(wanted);
     if (!made) return made.error();
     std::unique_ptr<OwnCluster> own(new OwnCluster(std::move(*made)));
     for (int peer = 1; peer <= own->cluster_->size(); ++peer) {
@@ -170,9 +171,9 @@ class OwnCluster {
   }
 
  private:
-  explicit OwnCluster(std::unique_ptr<DemoCluster> cluster) : cluster_(std::move(cluster)) {}
+  explicit OwnCluster(std::unique_ptr<cli::DemoCluster> cluster) : cluster_(std::move(cluster)) {}
 
-  std::unique_ptr<DemoCluster> cluster_;
+  std::unique_ptr<cli::DemoCluster> cluster_;
 };
 
 crdt::Result<void> fill(OwnCluster& own, LoadGenerator& generator, const Workload& workload) {
@@ -296,4 +297,4 @@ crdt::Result<BenchFigures> bench_requests(const BenchRequestsOptions& options) {
   return median_run;
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

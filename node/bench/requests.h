@@ -9,15 +9,17 @@
 #pragma once
 
 #include <cstdint>
+#include <filesystem>
 #include <string>
 #include <vector>
 
 #include "crdt/base/result.h"
 #include "node/bench/figures.h"
 
-namespace node::cli {
+namespace node::bench {
 
 struct BenchRequestsOptions {
+  std::filesystem::path binary;  // The `muster` program that the peers run.
   double seconds = 10;
   std::uint64_t connections = 64;
   std::uint64_t peers = 1;
@@ -39,4 +41,4 @@ struct BenchRequestsOptions {
 // times: the median rate).
 [[nodiscard]] crdt::Result<BenchFigures> bench_requests(const BenchRequestsOptions& options);
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -16,7 +16,7 @@
 #include "node/cli/harness/loopback_port.h"
 #include "node/os/clock.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 using Seconds = std::chrono::duration<double>;
@@ -45,7 +45,7 @@ std::string find_on_path(const std::string& program) {
 class Agents {
  public:
   static crdt::Result<Agents> start(const BenchSerfOptions& options, const std::string& program) {
-    const auto ports = free_loopback_ports(2 * options.nodes);
+    const auto ports = cli::free_loopback_ports(2 * options.nodes);
     if (!ports) return ports.error();
     Agents agents;
     for (std::uint64_t i = 0; i < options.nodes; ++i) {
@@ -53,9 +53,9 @@ class Agents {
       agent.program = program;
       agent.name = "node-" + std::to_string(i + 1);
       agent.output = options.folder / (agent.name + ".serf");
-      agent.bind = loopback_address((*ports)[2 * i]);
+      agent.bind = cli::loopback_address((*ports)[2 * i]);
       agent.rpc_port = (*ports)[2 * i + 1];
-      if (i > 0) agent.join = loopback_address(ports->front());
+      if (i > 0) agent.join = cli::loopback_address(ports->front());
       auto started = SerfAgent::start(agent);
       if (!started) return started.error();
       agents.all_.push_back(std::move(*started));
@@ -229,4 +229,4 @@ SerfFigures bench_serf(const BenchSerfOptions& options) {
   return figures;
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -13,7 +13,7 @@
 
 #include "node/bench/replication_figures.h"
 
-namespace node::cli {
+namespace node::bench {
 
 struct BenchSerfOptions {
   std::string program;  // Empty: the one on PATH.
@@ -26,4 +26,4 @@ struct BenchSerfOptions {
 
 [[nodiscard]] SerfFigures bench_serf(const BenchSerfOptions& options);
 
-}  // namespace node::cli
+}  // namespace node::bench

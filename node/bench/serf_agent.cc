@@ -11,7 +11,7 @@
 
 #include "node/os/clock.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 using nlohmann::json;
@@ -37,7 +37,7 @@ crdt::Result<std::unique_ptr<SerfAgent>> SerfAgent::start(const Options& options
       "-profile=lan",
       "-log-level=warn"};
   if (!options.join.empty()) command.push_back("-join=" + options.join);
-  auto process = ChildProcess::start(command, options.output);
+  auto process = cli::ChildProcess::start(command, options.output);
   if (!process) return process.error();
   return std::unique_ptr<SerfAgent>(new SerfAgent(options, std::move(*process)));
 }
@@ -170,4 +170,4 @@ crdt::Result<void> SerfAgent::tell(const std::string& event, const std::string& 
   return send("event", {{"Name", event}, {"Payload", payload}, {"Coalesce", false}});
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -15,7 +15,7 @@
 #include "crdt/base/result.h"
 #include "node/os/child_process.h"
 
-namespace node::cli {
+namespace node::bench {
 
 class SerfAgent {
  public:
@@ -48,7 +48,7 @@ class SerfAgent {
   [[nodiscard]] std::vector<nlohmann::json> heard();
 
  private:
-  SerfAgent(Options options, ChildProcess process)
+  SerfAgent(Options options, cli::ChildProcess process)
       : options_(std::move(options)), process_(std::move(process)) {}
 
   [[nodiscard]] bool connect();
@@ -58,7 +58,7 @@ class SerfAgent {
   [[nodiscard]] crdt::Error failed(const std::string& what) const;
 
   Options options_;
-  ChildProcess process_;
+  cli::ChildProcess process_;
   int socket_ = -1;
   std::uint64_t sequence_ = 0;  // Of the last request.
   std::uint64_t stream_ = 0;    // Of the one whose answers are events.
@@ -67,4 +67,4 @@ class SerfAgent {
   std::vector<nlohmann::json> values_;
 };
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -28,10 +28,10 @@ void measure_acknowledgement(const bench::Sizes& sizes) {
   bench::declare_incidents(cluster);
 
   const std::vector<pid_t> pids = {cluster.pid(0), cluster.pid(1), cluster.pid(2)};
-  const auto cpu_before = node::cli::cpu_time_of(pids).value();
-  node::cli::Latencies latencies = bench::run_command_mix(cluster, 0, sizes[0], sizes[1]);
+  const auto cpu_before = node::bench::cpu_time_of(pids).value();
+  node::bench::Latencies latencies = bench::run_command_mix(cluster, 0, sizes[0], sizes[1]);
   const std::chrono::duration<double, std::micro> cpu =
-      node::cli::cpu_time_of(pids).value() - cpu_before;
+      node::bench::cpu_time_of(pids).value() - cpu_before;
   if (hanging_calls == 0) throw std::runtime_error("the peers never called the Web API");
   tests::await_convergence(cluster);
 

@@ -109,7 +109,7 @@ void measure_back_fill(const bench::Sizes& sizes) {
 
   double before_mib = 0;
   for (const std::size_t peer : tests::Deployment::kPeers) {
-    before_mib = std::max(before_mib, node::cli::rss_anon_mib(cluster.pid(peer)).value());
+    before_mib = std::max(before_mib, node::bench::rss_anon_mib(cluster.pid(peer)).value());
   }
   const crdt::Instant start = node::read_clock().steady;
   cluster.admin_client(0).ask("POST", "/apply", nlohmann::json::parse(kBackFillFile)).value();
@@ -117,13 +117,13 @@ void measure_back_fill(const bench::Sizes& sizes) {
   auto built = std::async(std::launch::async, [&] {
     tests::await(cluster, "the back-fill", [&] {
       for (const std::size_t peer : tests::Deployment::kPeers) {
-        peak_mib = std::max(peak_mib, node::cli::rss_anon_mib(cluster.pid(peer)).value());
+        peak_mib = std::max(peak_mib, node::bench::rss_anon_mib(cluster.pid(peer)).value());
       }
       return is_built_everywhere(cluster, "work");
     });
     return seconds_since(start);
   });
-  node::cli::Latencies latencies;
+  node::bench::Latencies latencies;
   do {
     latencies.add(
         bench::run_command_mix(cluster, latencies.count(), 1, kBackFillCommandsPerSecond));

@@ -90,27 +90,27 @@ inline void declare_incidents(const tests::Deployment& cluster) {
 
 // Sends the mix from its command number `first` on. Latency counts from the time at which a command
 // was due. Throws if a command fails.
-inline node::cli::Latencies run_command_mix(const tests::Deployment& cluster, std::size_t first,
-                                            std::size_t seconds, std::size_t per_second) {
+inline node::bench::Latencies run_command_mix(const tests::Deployment& cluster, std::size_t first,
+                                              std::size_t seconds, std::size_t per_second) {
   const double rate = static_cast<double>(per_second) / kPeerCount;
   const auto load_peer = [&](std::size_t peer) {
-    const auto requests = node::cli::SignedRequests::sign_each(
+    const auto requests = node::bench::SignedRequests::sign_each(
         {"127.0.0.1", "/slack/commands", tests::Deployment::kSigningSecret},
         [&](std::uint64_t index) { return mixed_command(first + index * kPeerCount + peer); },
         {.count = static_cast<std::uint64_t>(rate * static_cast<double>(seconds)),
          .per_second = rate});
-    const auto generator = node::cli::LoadGenerator::connect("127.0.0.1", cluster.public_port(peer),
-                                                             kConnectionsPerPeer)
+    const auto generator = node::bench::LoadGenerator::connect(
+                               "127.0.0.1", cluster.public_port(peer), kConnectionsPerPeer)
                                .value();
     return generator->run(requests, {std::chrono::seconds(seconds), rate});
   };
-  std::array<std::future<node::cli::LoadResult>, kPeerCount> loads;
+  std::array<std::future<node::bench::LoadResult>, kPeerCount> loads;
   for (const std::size_t peer : tests::Deployment::kPeers) {
     loads.at(peer) = std::async(std::launch::async, load_peer, peer);
   }
-  node::cli::Latencies latencies;
+  node::bench::Latencies latencies;
   for (auto& load : loads) {
-    const node::cli::LoadResult result = load.get();
+    const node::bench::LoadResult result = load.get();
     if (result.errors > 0) throw std::runtime_error(result.first_error + "\n" + cluster.logs());
     latencies.add(result.latencies);
   }

@@ -11,7 +11,7 @@ namespace {
 
 using bench::keep;
 using bench::microseconds_of;
-using node::cli::Channel;
+using node::bench::Channel;
 
 constexpr std::uint64_t kTasks = 24;  // As large as incidents get.
 
@@ -71,14 +71,14 @@ void removed_for_good() {
   for (std::uint64_t i = 0; i < 1'000; ++i) channel.change("add look at the orders table", i);
   crdt::Document document = channel.document();
   const auto edit = [&](crdt::Document& of, auto operate) {
-    const crdt::WallTime now = node::cli::kChannelNow + std::chrono::hours(2);
+    const crdt::WallTime now = node::bench::kChannelNow + std::chrono::hours(2);
     crdt::Edit change(of, channel.self(), {{1, 1}, ""}, {now.time_since_epoch().count()});
     operate(change);
     crdt::expire_all_handled(change, change.time());
     CHECK(of.apply(change.finish()) == crdt::Applied::kApplied);
   };
   edit(document, [](crdt::Edit& change) {
-    const crdt::WallTime until = node::cli::kChannelNow + std::chrono::seconds(1);
+    const crdt::WallTime until = node::bench::kChannelNow + std::chrono::seconds(1);
     CHECK(slack::incident::purge_incident(change, until) == 1'000);
   });
   crdt::Document live;

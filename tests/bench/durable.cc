@@ -119,7 +119,7 @@ class Peer {
   CHECK(performer_.replies == before + wire.size());
 }
 
-std::vector<std::string> wire_of(const node::cli::SignedRequests& requests) {
+std::vector<std::string> wire_of(const node::bench::SignedRequests& requests) {
   std::vector<std::string> wire;
   for (std::size_t i = 0; i < requests.size(); ++i) wire.push_back(requests.whole(i));
   return wire;
@@ -131,20 +131,21 @@ int main(int count, char** arguments) {
   if (sodium_init() < 0) return 1;
   const std::uint64_t part = count > 1 ? std::strtoull(arguments[1], nullptr, 10) : 60'000;
   const std::uint64_t parts = count > 2 ? std::strtoull(arguments[2], nullptr, 10) : 4;
-  const auto folder = node::cli::ScratchFolder::make("", false);
+  const auto folder = node::bench::ScratchFolder::make("", false);
   if (!folder) {
     std::cerr << folder.error().message << "\n";
     return 1;
   }
-  const node::cli::Workload workload(
-      {node::cli::Workload::Kind::kIncidents, kChannels, kTasks, "/ir"});
-  const node::cli::SignedRequests::Destination to{"h", std::string(slack::kCommandsPath), kSecret};
+  const node::bench::Workload workload(
+      {node::bench::Workload::Kind::kIncidents, kChannels, kTasks, "/ir"});
+  const node::bench::SignedRequests::Destination to{"h", std::string(slack::kCommandsPath),
+                                                    kSecret};
   Peer peer((*folder)->path().string());
-  peer.serve(wire_of(node::cli::SignedRequests::sign_fill(to, workload)));
+  peer.serve(wire_of(node::bench::SignedRequests::sign_fill(to, workload)));
   bench::heading("200 channels of 16 tasks, 64 commands a commit");
   for (std::uint64_t i = 0; i < parts; ++i) {
     const auto wire =
-        wire_of(node::cli::SignedRequests::sign(to, workload, {i * part, part, 20'000}));
+        wire_of(node::bench::SignedRequests::sign(to, workload, {i * part, part, 20'000}));
     const Used before = used();
     const std::uint64_t pages = peer.store().journal_end().seq;
     peer.serve(wire);

@@ -66,13 +66,13 @@ void measure_event_replay(const bench::Sizes& sizes) {
 
   const auto began = ReplayClock::now();
   auto replay = std::async(std::launch::async, count_replayed, cluster.admin_client(0));
-  node::cli::Latencies latencies;
+  node::bench::Latencies latencies;
   double memory_mib = 0;
   do {
     const auto sent = ReplayClock::now();
     CHECK(cluster.command(0, "CLIVE" + std::to_string(latencies.count() / 16), "add a task"));
     latencies.add(std::chrono::ceil<std::chrono::microseconds>(ReplayClock::now() - sent));
-    memory_mib = std::max(memory_mib, node::cli::rss_anon_mib(cluster.pid(0)).value());
+    memory_mib = std::max(memory_mib, node::bench::rss_anon_mib(cluster.pid(0)).value());
   } while (replay.wait_for(std::chrono::milliseconds(10)) != std::future_status::ready);
   const std::chrono::duration<double> took = ReplayClock::now() - began;
   const std::size_t replayed = replay.get();

@@ -65,7 +65,7 @@ void measure_lists(const bench::Sizes& sizes) {
       {"", 50},         {"state=open", 50}, {"q=checkout+down", 50},         {"q=zone-0x", 1},
       {"q=nowhere", 0}, {"severity=4", 0},  {"q=rolled&participant=U404", 0}};
   for (const auto& [query, expected] : queries) {
-    node::cli::Latencies latencies;
+    node::bench::Latencies latencies;
     for (std::size_t i = 0; i < sizes[1]; ++i) {
       if (!cluster.command(1, "CLIVE", "add task " + std::to_string(i)))
         throw std::runtime_error(cluster.logs());
@@ -82,7 +82,7 @@ void measure_lists(const bench::Sizes& sizes) {
     bench::row(std::string("p99 of ?") + query, summary.p99_ms, "ms", kListTargetMs,
                "median " + std::to_string(std::lround(summary.p50_ms)) + " ms");
   }
-  bench::row("memory", node::cli::rss_anon_mib(cluster.pid(0)).value(), "MiB", 0, "anonymous");
+  bench::row("memory", node::bench::rss_anon_mib(cluster.pid(0)).value(), "MiB", 0, "anonymous");
 }
 
 }  // namespace

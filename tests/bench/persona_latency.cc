@@ -40,7 +40,7 @@ struct NameTimer {
   }
 
   std::multimap<std::string, Time::time_point> due;
-  node::cli::Latencies latencies;
+  node::bench::Latencies latencies;
   std::size_t calls = 0;
   std::atomic<std::size_t> matched = 0;
 };

@@ -37,7 +37,7 @@ std::map<pid_t, double> children_mib() {
     if (command.find("--ready-fd") != std::string::npos) continue;
     std::string status;
     std::getline(std::ifstream(entry.path() / "status"), status, '\0');
-    const auto mib = node::cli::rss_anon_mib_in(status);
+    const auto mib = node::bench::rss_anon_mib_in(status);
     if (mib) sums[std::stoi(status.substr(status.find("\nPPid:") + 6))] += *mib;
   }
   return sums;
@@ -83,7 +83,7 @@ class MemoryRun {
       last = done.wait_for(kMemorySampleInterval) == std::future_status::ready;
       auto children = children_mib();
       for (const std::size_t peer : running) {
-        peak[peer] = std::max(peak[peer], node::cli::rss_anon_mib(cluster_.pid(peer)).value());
+        peak[peer] = std::max(peak[peer], node::bench::rss_anon_mib(cluster_.pid(peer)).value());
         converters = std::max(converters, children[cluster_.pid(peer)]);
       }
     }
@@ -93,7 +93,7 @@ class MemoryRun {
     for (const std::size_t peer : running) {
       const std::string label = std::string("peer ") + static_cast<char>('a' + peer);
       bench::row(label + ", peak", peak[peer], "MiB", kMemoryTargetMib, "");
-      bench::row(label + ", final", node::cli::rss_anon_mib(cluster_.pid(peer)).value(), "MiB",
+      bench::row(label + ", final", node::bench::rss_anon_mib(cluster_.pid(peer)).value(), "MiB",
                  kMemoryTargetMib, "");
     }
     bench::row("a peer's converters, peak", converters, "MiB", 0, "separate processes");

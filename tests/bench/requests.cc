@@ -61,9 +61,9 @@ struct Prepared {
   std::vector<node::HttpRequest> http;  // Taken out of it.
 };
 
-Prepared prepare(const node::cli::Workload& workload, std::uint64_t from, std::uint64_t count) {
+Prepared prepare(const node::bench::Workload& workload, std::uint64_t from, std::uint64_t count) {
   Prepared prepared;
-  const auto requests = node::cli::SignedRequests::sign(
+  const auto requests = node::bench::SignedRequests::sign(
       {"127.0.0.1:8080", std::string(slack::kCommandsPath), kSecret}, workload,
       {from, count, 20'000});
   for (std::size_t i = 0; i < requests.size(); ++i) {
@@ -112,27 +112,27 @@ void front(const Prepared& prepared) {
 
 void decide_and_answer() {
   bench::heading("one status change of a channel of 16 tasks");
-  node::cli::Channel channel(7);
+  node::bench::Channel channel(7);
   channel.add_tasks(kTasks, 1'000'000);
   std::vector<slack::SlashCommand> commands;
   for (std::uint64_t i = 0; i < kAhead; ++i) {
-    commands.push_back(node::cli::channel_command(status_of(i), i));
+    commands.push_back(node::bench::channel_command(status_of(i), i));
   }
   bench::row("decide, render, records' bytes",
              microseconds_of([&](std::uint64_t i) { keep(channel.handle(commands[i % kAhead])); }),
              "us", 6, "slack::handle; nothing is applied");
   constexpr std::uint64_t kChannels = 200;
   constexpr std::uint64_t kMarks = 300;  // Of the last hour, in each channel.
-  std::vector<node::cli::Channel> channels;
+  std::vector<node::bench::Channel> channels;
   for (std::uint64_t c = 0; c < kChannels; ++c) {
-    node::cli::Channel& one = channels.emplace_back(7);
+    node::bench::Channel& one = channels.emplace_back(7);
     one.add_tasks(kTasks, 1'000'000);
     for (std::uint64_t i = 0; i < kMarks; ++i) one.change(status_of(i), 2'000'000 + i);
   }
   std::vector<slack::SlashCommand> changes;  // None of them to what a channel has already.
   for (std::uint64_t i = 0; i < kAhead; ++i) {
     const std::string task = std::to_string(1 + i * 7 % kTasks);
-    changes.push_back(node::cli::channel_command(task + " !green", i));
+    changes.push_back(node::bench::channel_command(task + " !green", i));
   }
   bench::row("the same, 200 channels in turn", microseconds_of([&](std::uint64_t i) {
                keep(channels[i % kChannels].handle(changes[i % kAhead]));
@@ -140,9 +140,9 @@ void decide_and_answer() {
              "us", 0, "300 handled marks each: little of it is in the processor's caches");
   std::vector<slack::HandlerResult> results;
   std::vector<crdt::Delta> deltas;
-  node::cli::Channel writer(7);
+  node::bench::Channel writer(7);
   writer.add_tasks(kTasks, 1'000'000);
-  const node::cli::Channel before = writer;
+  const node::bench::Channel before = writer;
   for (std::uint64_t i = 0; i < kAhead; ++i) deltas.push_back(writer.change(status_of(i), i));
   crdt::Document document = before.document();
   bench::row("apply its delta", microseconds_of([&](std::uint64_t i) {
@@ -157,7 +157,7 @@ void decide_and_answer() {
 
 void answer() {
   bench::heading("the answer");
-  node::cli::Channel channel(7);
+  node::bench::Channel channel(7);
   channel.add_tasks(kTasks, 1'000'000);
   const std::string body = channel.handle(status_of(0), 1).reply;
   std::string out;
@@ -178,7 +178,8 @@ void answer() {
 // The composition over many channels; `changed` requests of the workload in order, once each.
 void whole() {
   bench::heading("all of it: Replica::step over 200 channels of 16 tasks, in the mix of the bench");
-  const node::cli::Workload workload({node::cli::Workload::Kind::kIncidents, 200, kTasks, "/ir"});
+  const node::bench::Workload workload(
+      {node::bench::Workload::Kind::kIncidents, 200, kTasks, "/ir"});
   constexpr std::uint64_t kRequests = 40'000;
   constexpr std::uint64_t kBatch = 64;
   node::ReplicaConfig config;
@@ -191,7 +192,7 @@ void whole() {
   node::Replica replica(config, node::seed_from_system(), node::read_clock(), store,
                         node::Replica::Mode::kReadWrite);
   const auto requests =
-      node::cli::SignedRequests::sign_fill({"h", "/slack/commands", kSecret}, workload);
+      node::bench::SignedRequests::sign_fill({"h", "/slack/commands", kSecret}, workload);
   node::HttpParser parser(1 << 20);
   std::uint64_t exchange = 0;
   const auto step = [&](const std::string& wire) {
@@ -225,7 +226,8 @@ void whole() {
 
 int main() {
   if (sodium_init() < 0) return 1;
-  const node::cli::Workload workload({node::cli::Workload::Kind::kIncidents, 200, kTasks, "/ir"});
+  const node::bench::Workload workload(
+      {node::bench::Workload::Kind::kIncidents, 200, kTasks, "/ir"});
   std::printf("CPU time of this thread, median of %d rounds\n", bench::kRounds);
   front(prepare(workload, 0, kAhead));
   decide_and_answer();

@@ -30,7 +30,7 @@ struct WatchResults {
   std::atomic<WatchClock::time_point> changed_at;
   std::atomic<std::size_t> synced = 0;
   std::atomic<std::size_t> delivered = 0;
-  node::cli::Latencies latencies;  // Only the watchers' thread adds to it.
+  node::bench::Latencies latencies;  // Only the watchers' thread adds to it.
 };
 
 class BenchWatcher {

@@ -1,10 +1,11 @@
-// `muster bench replication` end to end: that it measures all it promises, never how fast that is.
+// `muster bench` end to end. These tests check that each figure is measured, never its size.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <fstream>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
@@ -74,6 +75,52 @@ TEST(BenchReplication, ASerfThatIsNoneIsSaidInPlainWords) {
       measured({"--peers", "2", "--writes", "2", "--idle-seconds", "0", "--serf", "/bin/false"});
   if (figures.is_null()) GTEST_SKIP() << "there is no disk beneath the temporary folder";
   EXPECT_THAT(figures["serf"]["absent"].get<std::string>(), testing::HasSubstr("ended"));
+}
+
+// A renamed copy of the server, in a directory of its own.
+class BenchLauncher : public testing::Test {
+ protected:
+  BenchLauncher() { std::filesystem::copy_file(tests::muster_binary(), server); }
+
+  int run(std::vector<std::string> words) {
+    words.insert(words.begin(), server);
+    Process process(words);
+    process.end_input();
+    const int code = process.finish(kMeasuring);
+    output = process.output();
+    return code;
+  }
+
+  const TemporaryFolder folder;
+  const std::string server = folder.path() / "renamed";
+  const std::string bench = folder.path() / "muster-bench";
+  std::string output;
+};
+
+TEST_F(BenchLauncher, MeasuresTheServerThatWasRun) {
+  const std::filesystem::path built = tests::muster_binary();
+  std::filesystem::copy_file(built.parent_path() / "muster-bench", bench);
+  const int code =
+      run({"bench", "requests", "--json", "--seconds", "0.1", "--runs", "1", "--connections", "1",
+           "--channels", "4", "--no-anchors", "--dir", folder.path().string()});
+  if (output.find("is in memory") != std::string::npos) GTEST_SKIP() << "there is no disk";
+  EXPECT_EQ(code, 0) << output;
+  EXPECT_THAT(output, testing::HasSubstr("cpu_us_per_request"));
+}
+
+TEST_F(BenchLauncher, NamesTheProgramThatIsMissing) {
+  if (std::filesystem::exists("/usr/bin/muster-bench")) GTEST_SKIP() << "the package is installed";
+  EXPECT_EQ(run({"bench", "requests"}), 2);
+  EXPECT_THAT(output, testing::HasSubstr("muster-bench, which is not in " + folder.path().string() +
+                                         " or /usr/bin; "));
+  EXPECT_EQ(run({"__complete", "bench"}), 0);
+  EXPECT_THAT(output, testing::StartsWith("bench\t"));
+}
+
+TEST_F(BenchLauncher, SaysWhyTheProgramCannotRun) {
+  std::ofstream(bench) << "not executable";
+  EXPECT_EQ(run({"bench", "--help"}), 2);
+  EXPECT_EQ(output, "muster: cannot run " + bench + ": Permission denied\n");
 }
 
 }  // namespace

@@ -46,6 +46,8 @@ TEST(CommandLine, AWrongLineNamesTheCommandWhoseHelpItNeeds) {
            {{"personas", "remove", "U1", "", "--data", "x"}, "the emoji is empty"},
            {{"manifest", "--url", "https://a.test/slack/events/"}, "leave out /slack/events"},
            {{"config", "set", "k", "--data", "x"}, "a value or --file is required"},
+           {{"bench", "request"}, "did you mean \"requests\"? (muster bench --help lists"},
+           {{"bench", "requests", "--runs", "0"}, "see muster bench requests --help\n"},
            {{"serve"}, "see muster serve --help\n"},
            {{"demo", "--foo"}, "see muster demo --help\n"},
            {{"peers", "remove", "b"}, "see muster peers remove --help\n"},

@@ -80,6 +80,9 @@ foreach(source ${sources})
       break()
     endif()
   endforeach()
+  if(source MATCHES "^node/bench/")  # Its main() cannot share a unit with node/main.cc.
+    set(unit node/cli)
+  endif()
   list(APPEND tidy_units ${unit})
   string(APPEND tidy_text_${unit}
          "#include \"${source}\"  // NOLINT(bugprone-suspicious-include)\n")

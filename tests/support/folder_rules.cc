@@ -34,7 +34,7 @@ const std::vector<std::string_view> kFolderOrder = {
     "node/backup/s3", "node/server", "node/cli/common", "node/cli/diagnose", "node/cli/cluster",
     "node/cli/data", "node/cli/app", "node/cli/setup", "node/cli/bootstrap", "node/cli/audit",
     "node/cli/program", "node/cli/models", "node/cli/incident", "node/cli/harness",
-    "node/cli/demo", "node/cli/demo/browser", "node/bench/load", "node/bench", "node",
+    "node/cli/demo", "node/cli/demo/browser", "node", "node/bench/load", "node/bench",
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
     "simulation/check", "simulation/audit", "simulation/incident", "simulation/run",

@@ -6,7 +6,7 @@
 #include "crdt/base/number_in.h"
 #include "slack/text/ascii.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 constexpr std::string_view kEndOfLine = "\r\n";
@@ -121,4 +121,4 @@ AnswerReader::State AnswerReader::read_chunks() {
   }
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

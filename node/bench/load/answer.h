@@ -14,7 +14,7 @@
 #include <string>
 #include <string_view>
 
-namespace node::cli {
+namespace node::bench {
 
 class AnswerReader {
  public:
@@ -50,4 +50,4 @@ class AnswerReader {
   std::string_view problem_;
 };
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -9,7 +9,7 @@
 #include "crdt/repository/repository.h"
 #include "slack/incident/handler.h"
 
-namespace node::cli {
+namespace node::bench {
 
 inline constexpr crdt::WallTime kChannelNow{std::chrono::seconds(1'763'680'000)};
 
@@ -75,4 +75,4 @@ class Channel {
   crdt::VersionVector previous_;
 };
 
-}  // namespace node::cli
+}  // namespace node::bench

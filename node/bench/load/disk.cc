@@ -14,7 +14,7 @@
 
 #include "node/os/clock.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 constexpr std::size_t kPageBytes = 4096;  // What LMDB and the disk write at once.
@@ -100,4 +100,4 @@ void DiskWatch::run() {
   } while (!ends_);
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -11,7 +11,7 @@
 
 #include "crdt/base/result.h"
 
-namespace node::cli {
+namespace node::bench {
 
 // Whether a folder is on a disk at all: on a tmpfs, a benchmark of durability means nothing.
 [[nodiscard]] bool is_in_memory(const std::filesystem::path& folder);
@@ -62,4 +62,4 @@ class DiskWatch {
   std::thread thread_;  // Last: it uses all of them.
 };
 
-}  // namespace node::cli
+}  // namespace node::bench

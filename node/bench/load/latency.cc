@@ -5,7 +5,7 @@
 
 #include "crdt/base/check.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 std::size_t nearest_rank(std::size_t count, double share) {
@@ -40,4 +40,4 @@ double median(std::vector<double> values) {
   return *middle;
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

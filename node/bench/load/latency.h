@@ -9,7 +9,7 @@
 #include <cstddef>
 #include <vector>
 
-namespace node::cli {
+namespace node::bench {
 
 struct LatencySummary {
   double p50_ms = 0;
@@ -43,4 +43,4 @@ class Latencies {
 // The middle one; the lower of the two middle ones; 0 where there are none.
 [[nodiscard]] double median(std::vector<double> values);
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -19,7 +19,7 @@
 #include "crdt/base/check.h"
 #include "node/os/clock.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 using std::chrono::microseconds;
@@ -246,4 +246,4 @@ void LoadGenerator::give_up_waiting() {
   }
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -23,7 +23,7 @@
 #include "node/bench/load/latency.h"
 #include "node/bench/load/signed.h"
 
-namespace node::cli {
+namespace node::bench {
 
 struct LoadResult {
   std::uint64_t sent = 0;  // Also what had no answer.
@@ -99,4 +99,4 @@ class LoadGenerator {
   LoadResult result_;
 };
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -5,7 +5,7 @@
 
 #include "node/os/clock.h"
 
-namespace node::cli {
+namespace node::bench {
 
 BenchProgress::BenchProgress(std::string bench)
     : bench_(std::move(bench)), began_(read_clock().steady), next_(began_ + kLineEvery) {}
@@ -28,4 +28,4 @@ void BenchProgress::show(std::uint64_t done, std::uint64_t total) {
   say(part_ + ", " + std::to_string(done) + " of " + std::to_string(total), now);
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

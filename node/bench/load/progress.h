@@ -7,7 +7,7 @@
 
 #include "crdt/base/instant.h"
 
-namespace node::cli {
+namespace node::bench {
 
 class BenchProgress {
  public:
@@ -32,4 +32,4 @@ class BenchProgress {
   crdt::Instant next_;
 };
 
-}  // namespace node::cli
+}  // namespace node::bench

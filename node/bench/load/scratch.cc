@@ -11,7 +11,7 @@
 
 #include "node/bench/load/disk.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 constexpr std::string_view kBefore = "muster-bench-";
@@ -67,4 +67,4 @@ ScratchFolder::~ScratchFolder() {
   if (!keep_) std::filesystem::remove_all(path_, ignored);
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

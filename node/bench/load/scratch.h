@@ -10,7 +10,7 @@
 
 #include "crdt/base/result.h"
 
-namespace node::cli {
+namespace node::bench {
 
 class ScratchFolder {
  public:
@@ -33,4 +33,4 @@ class ScratchFolder {
   bool keep_;
 };
 
-}  // namespace node::cli
+}  // namespace node::bench

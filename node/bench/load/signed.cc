@@ -5,7 +5,7 @@
 #include "crdt/base/check.h"
 #include "node/os/clock.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 constexpr std::size_t kRestBytes = 512;  // A guess that spares most of the growing.
@@ -24,8 +24,8 @@ SignedRequests::SignedRequests(const Destination& destination) : signer_(destina
           "\r\nX-Slack-Request-Timestamp: ";
 }
 
-void SignedRequests::add(const SlashCommand& command, const std::string& timestamp) {
-  const std::string body = form_of(command);
+void SignedRequests::add(const cli::SlashCommand& command, const std::string& timestamp) {
+  const std::string body = cli::form_of(command);
   rests_ += timestamp;
   rests_ += "\r\nX-Slack-Signature: ";
   rests_ += signer_.sign(timestamp, body);
@@ -42,9 +42,9 @@ SignedRequests SignedRequests::sign(const Destination& destination, const Worklo
       destination, [&](std::uint64_t index) { return workload.command(index); }, batch);
 }
 
-SignedRequests SignedRequests::sign_each(const Destination& destination,
-                                         const std::function<SlashCommand(std::uint64_t)>& command,
-                                         const Batch& batch) {
+SignedRequests SignedRequests::sign_each(
+    const Destination& destination, const std::function<cli::SlashCommand(std::uint64_t)>& command,
+    const Batch& batch) {
   CHECK(batch.per_second > 0);
   SignedRequests requests(destination);
   requests.rests_.reserve(std::min<std::size_t>(batch.count * kRestBytes, kBytesMax));
@@ -69,4 +69,4 @@ std::string_view SignedRequests::rest(std::size_t index) const {
   return std::string_view(rests_).substr(begin, ends_[index] - begin);
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

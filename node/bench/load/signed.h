@@ -16,7 +16,7 @@
 #include "node/bench/load/workload.h"
 #include "slack/inbound/signature.h"
 
-namespace node::cli {
+namespace node::bench {
 
 class SignedRequests {
  public:
@@ -40,8 +40,8 @@ class SignedRequests {
 
   // Like sign(), for the commands that a function of the index returns.
   [[nodiscard]] static SignedRequests sign_each(
-      const Destination& destination, const std::function<SlashCommand(std::uint64_t)>& command,
-      const Batch& batch);
+      const Destination& destination,
+      const std::function<cli::SlashCommand(std::uint64_t)>& command, const Batch& batch);
 
   // The commands that fill the workload's channels.
   [[nodiscard]] static SignedRequests sign_fill(const Destination& destination,
@@ -56,7 +56,7 @@ class SignedRequests {
 
  private:
   explicit SignedRequests(const Destination& destination);
-  void add(const SlashCommand& command, const std::string& timestamp);
+  void add(const cli::SlashCommand& command, const std::string& timestamp);
 
   std::string head_;
   slack::Verifier signer_;
@@ -64,4 +64,4 @@ class SignedRequests {
   std::vector<std::size_t> ends_;
 };
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -16,7 +16,7 @@
 #include "node/engine/write_behind.h"
 #include "node/os/entropy.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 constexpr std::uint64_t kCommitChannels = 1'000;                // Some megabytes a commit.
@@ -139,4 +139,4 @@ crdt::Result<void> erase_cursors(const BenchStore& store) {
   });
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -10,7 +10,7 @@
 
 #include "crdt/base/result.h"
 
-namespace node::cli {
+namespace node::bench {
 
 struct BenchStore {
   std::filesystem::path folder;
@@ -34,4 +34,4 @@ inline constexpr std::uint64_t kFilledTasks = 12;
 // Forgets how far it covers other peers' logs.
 [[nodiscard]] crdt::Result<void> erase_cursors(const BenchStore& store);
 
-}  // namespace node::cli
+}  // namespace node::bench

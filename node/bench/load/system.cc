@@ -8,7 +8,7 @@
 #include <fstream>
 #include <iterator>
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 // Files of /proc have no size, so they are read to their end.
@@ -94,4 +94,4 @@ bool run_on_core(pid_t process, int number) {
   return false;
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -15,7 +15,7 @@
 
 #include "crdt/base/result.h"
 
-namespace node::cli {
+namespace node::bench {
 
 // User and system time of all threads of a process, to the nanosecond (its CPU clock; the ticks of
 // /proc/PID/stat are 10 ms). What the kernel does for it elsewhere, such as writing its pages back,
@@ -38,4 +38,4 @@ namespace node::cli {
 // program may use. False where there is none, or it is not permitted.
 [[nodiscard]] bool run_on_core(pid_t process, int number);
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -4,7 +4,7 @@
 #include <array>
 #include <cstdio>
 
-namespace node::cli {
+namespace node::bench {
 
 double rounded(double value) {
   return static_cast<double>(static_cast<long long>(value * 1000 + 0.5)) / 1000;
@@ -33,4 +33,4 @@ void Table::row(std::string_view name, const std::string& value, const std::stri
   text_ += line + "\n";
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace node::cli {
+namespace node::bench {
 
 using OrderedJson = nlohmann::ordered_json;
 
@@ -32,4 +32,4 @@ class Table {
   std::string text_;
 };
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -5,7 +5,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/check.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 constexpr std::uint64_t kFillTriggers = std::uint64_t{1} << 48;  // Above every index of a run.
@@ -30,8 +30,8 @@ Workload::Workload(Options options) : options_(std::move(options)) {
   CHECK(options_.kind == Kind::kAdds || options_.tasks >= kTasksMin);
 }
 
-SlashCommand Workload::in_channel(std::uint64_t channel, std::uint64_t trigger) const {
-  SlashCommand command;
+cli::SlashCommand Workload::in_channel(std::uint64_t channel, std::uint64_t trigger) const {
+  cli::SlashCommand command;
   command.command = options_.command;
   command.channel_id = slack_id('C', 1'000'000 + channel);
   command.user_id = slack_id('U', 2'000'000 + channel % 500);
@@ -41,17 +41,17 @@ SlashCommand Workload::in_channel(std::uint64_t channel, std::uint64_t trigger) 
   return command;
 }
 
-SlashCommand Workload::fill(std::uint64_t index) const {
-  SlashCommand command = in_channel(index % options_.channels, kFillTriggers + index);
+cli::SlashCommand Workload::fill(std::uint64_t index) const {
+  cli::SlashCommand command = in_channel(index % options_.channels, kFillTriggers + index);
   command.text = "add " + task_text(index);
   return command;
 }
 
-SlashCommand Workload::command(std::uint64_t index) const {
+cli::SlashCommand Workload::command(std::uint64_t index) const {
   const std::uint64_t channel = index % options_.channels;
   const std::uint64_t round = index / options_.channels;
   if (options_.kind == Kind::kAdds) {
-    SlashCommand command = in_channel(channel, index);
+    cli::SlashCommand command = in_channel(channel, index);
     command.text = "add " + task_text(index);
     return command;
   }
@@ -60,12 +60,12 @@ SlashCommand Workload::command(std::uint64_t index) const {
   const std::uint64_t block = round / (options_.tasks + 1);
   const std::uint64_t slot = (round + channel) % (options_.tasks + 1);
   if (slot < options_.tasks) {
-    SlashCommand command = in_channel(channel, index);
+    cli::SlashCommand command = in_channel(channel, index);
     command.text = update(slot + 1, block);
     return command;
   }
   const std::uint64_t generation = 1 + block / options_.tasks;
-  SlashCommand command = in_channel(generation * options_.channels + channel, index);
+  cli::SlashCommand command = in_channel(generation * options_.channels + channel, index);
   command.text = "add " + task_text(index);
   return command;
 }
@@ -79,4 +79,4 @@ std::string Workload::update(std::uint64_t task, std::uint64_t visit) const {
   return number + (visit % 2 == 0 ? " !red" : " !yellow");
 }
 
-}  // namespace node::cli
+}  // namespace node::bench

@@ -17,7 +17,7 @@
 
 #include "node/cli/common/slack_request.h"
 
-namespace node::cli {
+namespace node::bench {
 
 class Workload {
  public:
@@ -39,15 +39,15 @@ class Workload {
 
   // The commands that bring channels to the state that kIncidents begins with.
   [[nodiscard]] std::uint64_t fill_size() const { return options_.channels * options_.tasks; }
-  [[nodiscard]] SlashCommand fill(std::uint64_t index) const;
+  [[nodiscard]] cli::SlashCommand fill(std::uint64_t index) const;
 
-  [[nodiscard]] SlashCommand command(std::uint64_t index) const;
+  [[nodiscard]] cli::SlashCommand command(std::uint64_t index) const;
 
  private:
-  [[nodiscard]] SlashCommand in_channel(std::uint64_t channel, std::uint64_t trigger) const;
+  [[nodiscard]] cli::SlashCommand in_channel(std::uint64_t channel, std::uint64_t trigger) const;
   [[nodiscard]] std::string update(std::uint64_t task, std::uint64_t visit) const;
 
   Options options_;
 };
 
-}  // namespace node::cli
+}  // namespace node::bench

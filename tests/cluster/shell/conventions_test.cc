@@ -31,6 +31,8 @@ TEST(ShellCompletion, OffersCommandsOptionsAndChoices) {
   EXPECT_EQ(bash_offers("doc"), "doctor\n");
   EXPECT_EQ(bash_offers("peers dr"), "drain\n");
   EXPECT_EQ(bash_offers("serve --acc"), "--accept-restored\n");
+  EXPECT_EQ(bash_offers("bench ''"), "requests replication\n");
+  EXPECT_EQ(bash_offers("bench requests --sw"), "--sweep\n");
   EXPECT_EQ(bash_offers("completion ''"), "bash zsh fish\n");
   EXPECT_EQ(bash_offers("admins grant ann --role re"), "reader responder\n");
   EXPECT_EQ(bash_offers("admins grant ann --role = op"), "operator\n");

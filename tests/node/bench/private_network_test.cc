@@ -4,7 +4,7 @@
 
 namespace {
 
-using node::cli::loopback_count_in;
+using node::bench::loopback_count_in;
 
 constexpr const char* kText =
     "Inter-|   Receive                                                |  Transmit\n"

@@ -29,6 +29,8 @@ dpkg-deb -e "$deb" "$work/control"
 version=$(dpkg-deb -f "$deb" Version)
 [ "$("$root/usr/bin/muster" --version)" = "muster $version" ] || fail "it is not version $version"
 "$root/usr/bin/muster-sim" --seed 7 --minutes 0.1 >/dev/null || fail "muster-sim does not run"
+"$root/usr/bin/muster" bench requests --help >/dev/null || fail "muster bench does not run"
+[ -x "$root/usr/bin/muster-bench" ] || fail "it lacks muster-bench"
 files=$(mktemp -d)
 "$root/usr/bin/muster" init --name a --cluster c --dir "$files/a" >/dev/null || fail "no init"
 rm -r "$files"

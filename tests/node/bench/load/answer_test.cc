@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 using State = AnswerReader::State;
@@ -78,4 +78,4 @@ TEST(BenchAnswer, WhatCannotBeAnAnswerIsBrokenAndSaysWhy) {
 }
 
 }  // namespace
-}  // namespace node::cli
+}  // namespace node::bench

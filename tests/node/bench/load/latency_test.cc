@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 using std::chrono::microseconds;
@@ -46,4 +46,4 @@ TEST(BenchLatency, TheMedianIsAMeasuredValue) {
 }
 
 }  // namespace
-}  // namespace node::cli
+}  // namespace node::bench

@@ -8,7 +8,7 @@
 
 #include "tests/support/loopback_server.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 using std::chrono::milliseconds;
@@ -116,4 +116,4 @@ TEST(BenchLoad, WhereNobodyListensTheFailureNamesTheAddress) {
 }
 
 }  // namespace
-}  // namespace node::cli
+}  // namespace node::bench

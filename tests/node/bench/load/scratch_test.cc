@@ -10,7 +10,7 @@
 namespace {
 
 namespace fs = std::filesystem;
-using node::cli::ScratchFolder;
+using node::bench::ScratchFolder;
 
 // A process that was here and is not any more.
 pid_t gone() {

@@ -10,7 +10,7 @@
 #include "node/bench/load/disk.h"
 #include "node/bench/raw_store.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 using std::chrono::milliseconds;
@@ -143,4 +143,4 @@ TEST(BenchFigures, TheTableSaysWhetherTheLimitIsMet) {
 }
 
 }  // namespace
-}  // namespace node::cli
+}  // namespace node::bench

@@ -11,7 +11,7 @@
 #include "node/bench/raw_store.h"
 #include "node/os/clock.h"
 
-namespace node::cli {
+namespace node::bench {
 namespace {
 
 Workload incidents(std::uint64_t channels, std::uint64_t tasks) {
@@ -36,7 +36,7 @@ TEST(BenchWorkload, CommandsOfOneTaskLieFarApart) {
   const Workload workload = incidents(channels, tasks);
   std::map<std::string, std::uint64_t> last;
   for (std::uint64_t i = 0; i < 2'000; ++i) {
-    const SlashCommand command = workload.command(i);
+    const cli::SlashCommand command = workload.command(i);
     if (command.text.starts_with("add")) continue;
     const std::string number = command.text.substr(0, command.text.find_first_of(" :"));
     const std::string task = command.channel_id + " " + number;
@@ -54,7 +54,7 @@ TEST(BenchWorkload, NoChannelOutgrowsItsTasks) {
   std::map<std::string, std::uint64_t> added;
   for (std::uint64_t i = 0; i < workload.fill_size(); ++i) ++added[workload.fill(i).channel_id];
   for (std::uint64_t i = 0; i < 3'000; ++i) {
-    const SlashCommand command = workload.command(i);
+    const cli::SlashCommand command = workload.command(i);
     if (command.text.starts_with("add")) ++added[command.channel_id];
   }
   EXPECT_GT(added.size(), 3U);
@@ -75,7 +75,7 @@ TEST(BenchWorkload, AddsUseTheCommandAndTheChannelsTheyWereGiven) {
   const Workload workload({Workload::Kind::kAdds, 2, 0, "/incident"});
   std::set<std::string> channels;
   for (std::uint64_t i = 0; i < 100; ++i) {
-    const SlashCommand command = workload.command(i);
+    const cli::SlashCommand command = workload.command(i);
     EXPECT_EQ(command.command, "/incident");
     EXPECT_TRUE(command.text.starts_with("add "));
     channels.insert(command.channel_id);
@@ -99,7 +99,7 @@ TEST(BenchSigned, RequestsAreGenuineAndInTheOrderOfTheWorkload) {
     const std::string body = whole.substr(whole.find("\r\n\r\n") + 4);
     const std::string timestamp = header(whole, "X-Slack-Request-Timestamp");
     const std::string signature = header(whole, "X-Slack-Signature");
-    EXPECT_EQ(body, form_of(workload.command(10 + i)));
+    EXPECT_EQ(body, cli::form_of(workload.command(10 + i)));
     EXPECT_EQ(header(whole, "Content-Length"), std::to_string(body.size()));
     EXPECT_EQ(verifier.check({timestamp, 1}, {signature, 1}, body, read_clock().wall),
               slack::Verdict::kGenuine);
@@ -112,4 +112,4 @@ TEST(BenchSigned, RequestsAreGenuineAndInTheOrderOfTheWorkload) {
 }
 
 }  // namespace
-}  // namespace node::cli
+}  // namespace node::bench

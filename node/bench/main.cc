@@ -1,5 +1,4 @@
-#include "node/bench/bench.h"
-
+// The `muster-bench` program, which `muster bench` runs. It starts `muster` for every peer.
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <memory>
@@ -11,8 +10,15 @@
 #include "node/bench/load/workload.h"
 #include "node/bench/replication.h"
 #include "node/bench/requests.h"
+#include "node/cli/program/bench_launcher.h"
+#include "node/cli/program/program.h"
 
-namespace node::cli {
+extern "C" {
+// As in node/main.cc, so that the store baseline allocates as the server does.
+const char* malloc_conf = "narenas:1";
+}
+
+namespace node::bench {
 namespace {
 
 struct RequestsOptions {
@@ -39,7 +45,13 @@ crdt::Result<void> check(const BenchRequestsOptions& options) {
 }
 
 int run(RequestsOptions& options) {
-  if (const auto good = check(options.bench); !good) return failed(good.error(), kUnusable);
+  if (const auto good = check(options.bench); !good)
+    return cli::failed(good.error(), cli::kUnusable);
+  if (options.bench.target.empty()) {
+    const auto server = cli::find_bench_server();
+    if (!server) return cli::failed(server.error(), cli::kUnusable);
+    options.bench.binary = *server;
+  }
   std::vector<std::uint64_t> sizes = {options.bench.connections};
   if (options.sweep) sizes.insert(sizes.end(), {8, 1});
   std::vector<BenchFigures> points;
@@ -47,13 +59,13 @@ int run(RequestsOptions& options) {
   for (const std::uint64_t size : sizes) {
     options.bench.connections = size;
     auto figures = bench_requests(options.bench);
-    if (!figures) return failed(figures.error());
+    if (!figures) return cli::failed(figures.error());
     good = good && figures->errors == 0 && figures->non_changes == 0;
     points.push_back(std::move(*figures));
     if (!options.json) std::cout << to_table(points.back()) << std::flush;
   }
   if (options.json) std::cout << to_json(points) << "\n";
-  return good ? kDone : kFailed;
+  return good ? cli::kDone : cli::kFailed;
 }
 
 constexpr const char* kRequestsFooter = R"(Method
@@ -76,7 +88,7 @@ Examples
 
 The exit code is 1 if the benchmark fails or a request does not cause a durable change.)";
 
-void add_requests(CLI::App& bench, Action& action) {
+void add_requests(CLI::App& bench, cli::Action& action) {
   auto options = std::make_shared<RequestsOptions>();
   BenchRequestsOptions& to = options->bench;
   CLI::App* command = bench.add_subcommand(
@@ -119,13 +131,16 @@ struct ReplicationOptions {
   bool json = false;
 };
 
-int run(const ReplicationOptions& options) {
+int run(ReplicationOptions& options) {
+  const auto server = cli::find_bench_server();
+  if (!server) return cli::failed(server.error(), cli::kUnusable);
+  options.bench.binary = *server;
   const auto figures = bench_replication(options.bench);
-  if (!figures) return failed(figures.error());
+  if (!figures) return cli::failed(figures.error());
   std::cout << (options.json ? to_json(*figures) + "\n" : to_table(*figures));
   const bool whole = figures->spread.missed == 0 && figures->crash.unseen == 0 &&
                      figures->revoke.open == 0 && figures->false_deaths == 0;
-  return whole ? kDone : kFailed;
+  return whole ? cli::kDone : cli::kFailed;
 }
 
 constexpr const char* kReplicationFooter = R"(Method
@@ -172,7 +187,7 @@ Examples
 
 The exit code is 1 if the benchmark fails, or a peer misses an event or reports a false death.)";
 
-void add_replication(CLI::App& bench, Action& action) {
+void add_replication(CLI::App& bench, cli::Action& action) {
   auto options = std::make_shared<ReplicationOptions>();
   BenchReplicationOptions& to = options->bench;
   CLI::App* command = bench.add_subcommand(
@@ -204,14 +219,22 @@ void add_replication(CLI::App& bench, Action& action) {
   command->callback([options, &action] { action = [options] { return run(*options); }; });
 }
 
-}  // namespace
-
-void add_bench(CLI::App& app, Action& action) {
-  CLI::App* bench = app.add_subcommand("bench", "Measure Muster's performance on this machine");
+void define_benchmarks(CLI::App& app, cli::Action& action) {
+  cli::add_bench(app, action);
+  CLI::App* bench = app.get_subcommand("bench");
   bench->require_subcommand(1);
   bench->footer("Example:\n  muster bench requests --sweep");
   add_requests(*bench, action);
   add_replication(*bench, action);
 }
 
-}  // namespace node::cli
+}  // namespace
+}  // namespace node::bench
+
+int main(int argc, char** argv) {
+  std::vector<std::string> words(argv + 1, argv + argc);
+  // `muster-bench ARGUMENTS` is short for `muster bench ARGUMENTS`.
+  const bool asks_version = words.size() == 1 && words.front() == "--version";
+  if (!asks_version && !node::cli::is_bench_line(words)) words.insert(words.begin(), "bench");
+  return node::cli::run_program(node::bench::define_benchmarks, words);
+}

@@ -1,0 +1,17 @@
+// Parses a command line and runs its command. Shared by `muster` and `muster-bench`, so that both
+// have the same help, error messages, completion and exit codes.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "node/cli/common/command.h"
+
+namespace node::cli {
+
+using DefineCommands = void (*)(CLI::App& app, Action& action);
+
+// `words` are the arguments after the program's name. Returns the exit code. Does not throw.
+[[nodiscard]] int run_program(DefineCommands define, const std::vector<std::string>& words);
+
+}  // namespace node::cli
