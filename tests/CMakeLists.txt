@@ -89,6 +89,7 @@ endfunction()
 file(GLOB_RECURSE support_sources CONFIGURE_DEPENDS support/*.cc)
 list(FILTER support_sources EXCLUDE REGEX "/(power_loss|planted)/")
 muster_library(test_support "${support_sources}" link_tap replica GTest::gmock rapidcheck)
+target_link_libraries(test_support PRIVATE $<LINK_ONLY:lmdb_store>)  # For ChildProcess.
 muster_schemas(test_support tests/gossip/recorded/v1)
 muster_schemas(test_support tests/gossip/later)
 

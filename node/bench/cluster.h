@@ -80,7 +80,7 @@ class BenchCluster {
     std::filesystem::path folder;
     std::uint16_t slack_port = 0;
     std::uintmax_t log_read = 0;  // Of its output.
-    std::optional<cli::ChildProcess> process;
+    std::optional<ChildProcess> process;
     std::optional<cli::AdminClient> admin;
   };
 

@@ -37,7 +37,7 @@ crdt::Result<std::unique_ptr<SerfAgent>> SerfAgent::start(const Options& options
       "-profile=lan",
       "-log-level=warn"};
   if (!options.join.empty()) command.push_back("-join=" + options.join);
-  auto process = cli::ChildProcess::start(command, options.output);
+  auto process = ChildProcess::start(command, options.output);
   if (!process) return process.error();
   return std::unique_ptr<SerfAgent>(new SerfAgent(options, std::move(*process)));
 }

@@ -48,7 +48,7 @@ class SerfAgent {
   [[nodiscard]] std::vector<nlohmann::json> heard();
 
  private:
-  SerfAgent(Options options, cli::ChildProcess process)
+  SerfAgent(Options options, ChildProcess process)
       : options_(std::move(options)), process_(std::move(process)) {}
 
   [[nodiscard]] bool connect();
@@ -58,7 +58,7 @@ class SerfAgent {
   [[nodiscard]] crdt::Error failed(const std::string& what) const;
 
   Options options_;
-  cli::ChildProcess process_;
+  ChildProcess process_;
   int socket_ = -1;
   std::uint64_t sequence_ = 0;  // Of the last request.
   std::uint64_t stream_ = 0;    // Of the one whose answers are events.

@@ -3,87 +3,127 @@
 #include <fcntl.h>
 #include <linux/close_range.h>
 #include <poll.h>
+#include <spawn.h>
+#include <sys/ioctl.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <array>
 #include <cerrno>
 #include <csignal>
 #include <cstring>
 #include <utility>
 
+#include "crdt/base/check.h"
 #include "node/os/clock.h"
 
-namespace node::cli {
+namespace node {
 namespace {
 
-// Between fork and exec only calls that are safe in a signal handler: the parent may have threads.
-[[noreturn]] void become(char* const* arguments, int input, int output, int keep_fd, pid_t parent) {
+constexpr int kCannotExecute = 127;                         // As in a shell.
+constexpr std::chrono::milliseconds kChildPollInterval{5};  // Only where pidfd_open() fails.
+
+std::vector<char*> exec_list(std::vector<std::string>& words) {
+  std::vector<char*> list;
+  list.reserve(words.size() + 1);
+  for (std::string& word : words) list.push_back(word.data());
+  list.push_back(nullptr);
+  return list;
+}
+
+// Pairs of a descriptor of the parent and its number in the child.
+std::array<std::pair<int, int>, 3> redirections(const ChildStreams& streams) {
+  return {{{streams.input, STDIN_FILENO},
+           {streams.output, STDOUT_FILENO},
+           {streams.error, STDERR_FILENO}}};
+}
+
+// Runs between fork and exec. The parent may have threads, so all calls are async-signal-safe.
+void prepare_child(const ChildStreams& streams, ChildGroup group, int keep_fd, pid_t parent) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (::getppid() != parent) ::_exit(127);  // It died before the line above.
-  ::setpgid(0, 0);
+  if (::getppid() != parent) ::_exit(kCannotExecute);  // The parent died before the line above.
+  if (group == ChildGroup::kOwn) ::setpgid(0, 0);
+  if (group == ChildGroup::kTerminal) {
+    ::setsid();
+    ::ioctl(streams.input, TIOCSCTTY, 0);
+  }
   ::signal(SIGPIPE, SIG_DFL);
   sigset_t none;
   sigemptyset(&none);
   ::sigprocmask(SIG_SETMASK, &none, nullptr);
-  ::dup2(input, STDIN_FILENO);
-  ::dup2(output, STDOUT_FILENO);
-  ::dup2(output, STDERR_FILENO);
-  // Not all of the parent's descriptors were opened close-on-exec: Asio's sockets are not. A copy
-  // of one in the child would keep a connection open that the parent closes.
+  for (const auto& [from, to] : redirections(streams)) {
+    ::dup2(from >= 0 ? from : ::open("/dev/null", O_RDWR), to);
+  }
+  // Asio's sockets are not close-on-exec. A copy in the child would keep a connection open after
+  // the parent closes it.
   ::close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_CLOEXEC);
   if (keep_fd >= 0) ::fcntl(keep_fd, F_SETFD, 0);
-  ::execv(arguments[0], arguments);
-  ::_exit(127);
 }
 
 }  // namespace
 
-crdt::Result<ChildProcess> ChildProcess::start(const std::vector<std::string>& command,
-                                               const std::filesystem::path& output, int keep_fd) {
-  const int in = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
-  const int out = ::open(output.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
-  if (out < 0) {
-    const std::string reason = std::strerror(errno);
-    if (in >= 0) ::close(in);
-    return crdt::Error("cannot write " + output.string() + ": " + reason);
-  }
-  std::vector<char*> arguments;
-  for (const std::string& argument : command) {
-    arguments.push_back(const_cast<char*>(argument.c_str()));  // execv's old signature.
-  }
-  arguments.push_back(nullptr);
+crdt::Result<ChildProcess> ChildProcess::start(std::vector<std::string> command,
+                                               const ChildStreams& streams, ChildGroup group,
+                                               int keep_fd) {
+  const std::vector<char*> arguments = exec_list(command);
   const pid_t parent = ::getpid();
   const pid_t child = ::fork();
-  if (child == 0) become(arguments.data(), in, out, keep_fd, parent);
-  const int fork_error = errno;
-  ::close(in);
-  ::close(out);
-  if (child < 0) {
-    return crdt::Error("cannot start a process: " + std::string(std::strerror(fork_error)));
+  if (child < 0) return crdt::Error(std::string("cannot start a process: ") + std::strerror(errno));
+  if (child == 0) {
+    prepare_child(streams, group, keep_fd, parent);
+    ::execv(arguments[0], arguments.data());
+    ::_exit(kCannotExecute);
   }
-  ::setpgid(child, child);                                  // Both sides: whoever comes first.
-  const long handle = ::syscall(SYS_pidfd_open, child, 0);  // The C library's is not for C++ yet.
-  return ChildProcess(child, static_cast<int>(handle));
+  if (group == ChildGroup::kOwn) ::setpgid(child, child);  // Either process may run first.
+  return ChildProcess(child);
+}
+
+crdt::Result<ChildProcess> ChildProcess::start(std::vector<std::string> command,
+                                               const std::filesystem::path& output, int keep_fd) {
+  const int file = ::open(output.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644);
+  if (file < 0) {
+    const std::string reason = std::strerror(errno);
+    return crdt::Error("cannot write " + output.string() + ": " + reason);
+  }
+  auto child = start(std::move(command), {-1, file, file}, ChildGroup::kOwn, keep_fd);
+  ::close(file);
+  return child;
+}
+
+crdt::Result<ChildProcess> ChildProcess::spawn(
+    const std::string& program, std::vector<std::string> words, const ChildStreams& streams,
+    std::optional<std::vector<std::string>> environment) {
+  const std::vector<char*> arguments = exec_list(words);
+  const std::vector<char*> variables = environment ? exec_list(*environment) : std::vector<char*>();
+  posix_spawn_file_actions_t actions;
+  ::posix_spawn_file_actions_init(&actions);
+  int error = 0;
+  for (const auto& [from, to] : redirections(streams)) {
+    if (error != 0 || (from == to && to == STDERR_FILENO)) continue;  // It may be closed.
+    error = from >= 0 ? ::posix_spawn_file_actions_adddup2(&actions, from, to)
+                      : ::posix_spawn_file_actions_addopen(&actions, to, "/dev/null", O_RDWR, 0);
+  }
+  if (error == 0) error = ::posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
+  pid_t child = -1;
+  if (error == 0) {
+    error = ::posix_spawn(&child, program.c_str(), &actions, nullptr, arguments.data(),
+                          environment ? variables.data() : environ);
+  }
+  ::posix_spawn_file_actions_destroy(&actions);
+  if (error != 0) return crdt::Error(std::strerror(error));
+  return ChildProcess(child);
 }
 
 ChildProcess::ChildProcess(ChildProcess&& other) noexcept
-    : pid_(std::exchange(other.pid_, -1)),
-      handle_(std::exchange(other.handle_, -1)),
-      status_(std::exchange(other.status_, std::nullopt)) {}
+    : pid_(std::exchange(other.pid_, -1)), status_(std::exchange(other.status_, std::nullopt)) {}
 
 ChildProcess& ChildProcess::operator=(ChildProcess&& other) noexcept {
   std::swap(pid_, other.pid_);
-  std::swap(handle_, other.handle_);
   std::swap(status_, other.status_);
   return *this;
-}
-
-ChildProcess::~ChildProcess() {
-  if (pid_ < 0) return;
-  kill();
-  if (handle_ >= 0) ::close(handle_);
 }
 
 bool ChildProcess::running() {
@@ -98,36 +138,49 @@ void ChildProcess::signal(int number) {
   if (running()) ::kill(pid_, number);
 }
 
-bool ChildProcess::wait(std::chrono::milliseconds patience) {
-  const auto deadline = read_clock().steady + patience;
-  while (running()) {
-    const auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - read_clock().steady);
-    if (left.count() <= 0) return false;
-    pollfd entry{handle_, POLLIN, 0};
-    ::poll(&entry, 1, static_cast<int>(left.count()));
-  }
-  return true;
+void ChildProcess::wait() {
+  if (pid_ < 0 || status_) return;
+  int status = 0;
+  while (::waitpid(pid_, &status, 0) < 0 && errno == EINTR) continue;
+  status_ = status;
 }
 
-bool ChildProcess::stop(std::chrono::milliseconds patience) {
+bool ChildProcess::wait(std::chrono::milliseconds timeout) {
+  if (!running()) return true;
+  const auto deadline = read_clock().steady + timeout;
+  // Readable once the child has ended. The C library's header for this call is not usable from C++.
+  pollfd ended{static_cast<int>(::syscall(SYS_pidfd_open, pid_, 0)), POLLIN, 0};
+  while (running()) {
+    auto left = std::chrono::ceil<std::chrono::milliseconds>(deadline - read_clock().steady);
+    if (left.count() <= 0) break;
+    if (ended.fd < 0) left = std::min(left, kChildPollInterval);
+    ::poll(&ended, 1, static_cast<int>(left.count()));
+  }
+  if (ended.fd >= 0) ::close(ended.fd);
+  return status_.has_value();
+}
+
+bool ChildProcess::stop(std::chrono::milliseconds timeout) {
   signal(SIGTERM);
-  if (wait(patience)) return true;
+  if (wait(timeout)) return true;
   kill();
   return false;
 }
 
 void ChildProcess::kill() {
   signal(SIGKILL);
-  if (status_ || pid_ < 0) return;
-  int status = 0;
-  while (::waitpid(pid_, &status, 0) < 0 && errno == EINTR) continue;
-  status_ = status;
+  wait();
+}
+
+int ChildProcess::exit_code() const {
+  CHECK(status_.has_value());
+  return WIFSIGNALED(*status_) ? -WTERMSIG(*status_) : WEXITSTATUS(*status_);
 }
 
 std::string ChildProcess::ending() const {
   if (!status_) return {};
-  if (WIFSIGNALED(*status_)) return "killed by signal " + std::to_string(WTERMSIG(*status_));
-  return "exit code " + std::to_string(WEXITSTATUS(*status_));
+  const int code = exit_code();
+  return code < 0 ? "signal " + std::to_string(-code) : "exit code " + std::to_string(code);
 }
 
-}  // namespace node::cli
+}  // namespace node

@@ -1,9 +1,6 @@
-// ChildProcess: one process that this one started and will not leave behind.
+// Owns one child process. The destructor kills and reaps it. Not thread-safe.
 //
-// Shape    starts in a process group of its own, so that ctrl-C reaches only its parent, which then
-//          stops it in order. The kernel kills it should the parent die first.
-// Errors   an executable that cannot be started is an Error; a child that ends is a fact.
-// Thread   the one that started it: the kernel watches that thread, not the process.
+// A child receives its three standard streams and no other descriptor, unless one is named.
 #pragma once
 
 #include <sys/types.h>
@@ -16,45 +13,70 @@
 
 #include "crdt/base/result.h"
 
-namespace node::cli {
+namespace node {
+
+// Descriptors of the parent, which the child gets copies of. -1 means /dev/null.
+struct ChildStreams {
+  int input = -1;
+  int output = -1;
+  int error = -1;
+};
+
+enum class ChildGroup {
+  kParent,    // Ctrl-C reaches the child too.
+  kOwn,       // Ctrl-C reaches only the parent, which can then stop the child in order.
+  kTerminal,  // A new session, controlled by the terminal at the child's standard input.
+};
 
 class ChildProcess {
  public:
-  // Standard input is empty; standard output and error are appended to `output`. `keep_fd` stays
-  // open in the child under the same number, -1 for none; no other descriptor does.
-  [[nodiscard]] static crdt::Result<ChildProcess> start(const std::vector<std::string>& command,
+  // Starts a child that the kernel kills when the calling thread ends. `keep_fd` stays open in the
+  // child under the same number. If the program cannot be executed, the child exits with 127.
+  [[nodiscard]] static crdt::Result<ChildProcess> start(std::vector<std::string> command,
+                                                        const ChildStreams& streams,
+                                                        ChildGroup group, int keep_fd = -1);
+  // Like start(), in a group of its own, and appends standard output and error to a file.
+  [[nodiscard]] static crdt::Result<ChildProcess> start(std::vector<std::string> command,
                                                         const std::filesystem::path& output,
                                                         int keep_fd = -1);
+  // For a running peer: unlike start(), does not copy the caller's page tables, and the child
+  // survives a crash of the caller. `words` begins with the child's name. An error is the system's
+  // text for the cause.
+  [[nodiscard]] static crdt::Result<ChildProcess> spawn(
+      const std::string& program, std::vector<std::string> words, const ChildStreams& streams,
+      std::optional<std::vector<std::string>> environment = std::nullopt);
 
   ChildProcess(ChildProcess&& other) noexcept;
   ChildProcess& operator=(ChildProcess&& other) noexcept;
-  ~ChildProcess();  // Kills and reaps what still runs.
+  ~ChildProcess() { kill(); }
 
   [[nodiscard]] pid_t pid() const { return pid_; }
 
-  // Reaps it if it has ended.
+  // Reaps the child if it has ended.
   [[nodiscard]] bool running();
 
-  void signal(int number);
+  void signal(int number);  // Does nothing if the child has ended.
 
-  // False when it still runs at the end of `patience`.
-  bool wait(std::chrono::milliseconds patience);
+  void wait();
+  // Returns false if the child still runs after `timeout`.
+  bool wait(std::chrono::milliseconds timeout);
 
-  // SIGTERM, then SIGKILL for one that does not listen. True if the first was enough.
-  bool stop(std::chrono::milliseconds patience);
+  // Sends SIGTERM, then SIGKILL after `timeout`. Returns true if SIGTERM was enough.
+  bool stop(std::chrono::milliseconds timeout);
 
-  // SIGKILL.
+  // Sends SIGKILL and reaps the child. A child that is already exiting keeps its exit code.
   void kill();
 
-  // How it ended ("exit code 2", "killed by signal 9"); empty while it runs.
+  // The exit code, or the negated number of the fatal signal. REQUIRES: the child was reaped.
+  [[nodiscard]] int exit_code() const;
+  // "exit code 2" or "signal 9". Empty until the child is reaped.
   [[nodiscard]] std::string ending() const;
 
  private:
-  ChildProcess(pid_t pid, int handle) : pid_(pid), handle_(handle) {}
+  explicit ChildProcess(pid_t pid) : pid_(pid) {}
 
   pid_t pid_ = -1;
-  int handle_ = -1;  // A pidfd: readable when the process has ended.
   std::optional<int> status_;
 };
 
-}  // namespace node::cli
+}  // namespace node

@@ -1,32 +1,23 @@
 // Replication: 3, 32 and 100 real peers, serf beside them, repair at 100,000 channels; some minutes
 //
 // With arguments it is `muster bench replication` with these, in the build's own program.
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <cstdio>
 #include <string>
 #include <vector>
 
+#include "node/os/child_process.h"
 #include "tests/support/places.h"
 
 namespace {
 
-// Its exit code; 1 where it did not end by itself.
-int run(std::vector<std::string> command) {
-  std::vector<char*> arguments;
-  for (std::string& word : command) arguments.push_back(word.data());
-  arguments.push_back(nullptr);
-  std::fflush(stdout);
-  const pid_t child = ::fork();
-  if (child == 0) {
-    ::execv(arguments[0], arguments.data());
-    ::_exit(127);
-  }
-  int status = 0;
-  if (child < 0 || ::waitpid(child, &status, 0) != child || !WIFEXITED(status)) return 1;
-  return WEXITSTATUS(status);
+// Returns the command's exit code, or 1 if a signal killed it.
+int run(const std::vector<std::string>& command) {
+  const node::ChildStreams own{STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO};
+  auto child = node::ChildProcess::start(command, own, node::ChildGroup::kParent).value();
+  child.wait();
+  return child.exit_code() < 0 ? 1 : child.exit_code();
 }
 
 }  // namespace

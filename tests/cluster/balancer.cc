@@ -106,8 +106,7 @@ crdt::Result<std::unique_ptr<Balancer>> Balancer::start(const std::vector<std::u
   if (channels == Channels::kScatter) replace(text, "stick on var(txn.channel)", "");
   std::ofstream(config) << adapt_to_test(text, peers, (*ports)[0], (*ports)[1])
                         << (console ? adapt_console(text, *console) : "");
-  auto process =
-      node::cli::ChildProcess::start({kProgram, "-db", "-f", config}, folder / "haproxy.log");
+  auto process = node::ChildProcess::start({kProgram, "-db", "-f", config}, folder / "haproxy.log");
   if (!process) return process.error();
   std::unique_ptr<Balancer> balancer(
       new Balancer((*ports)[0], (*ports)[1], static_cast<int>(peers.size()), std::move(*process)));

@@ -52,8 +52,7 @@ class Balancer {
   [[nodiscard]] long redispatched() const;
 
  private:
-  Balancer(std::uint16_t port, std::uint16_t stats_port, int peers,
-           node::cli::ChildProcess&& process)
+  Balancer(std::uint16_t port, std::uint16_t stats_port, int peers, node::ChildProcess&& process)
       : port_(port), stats_port_(stats_port), peers_(peers), process_(std::move(process)) {}
 
   // A column of its statistics; empty where there is none.
@@ -63,7 +62,7 @@ class Balancer {
   std::uint16_t stats_port_;
   int peers_;
   std::string backend_ = "muster";
-  node::cli::ChildProcess process_;
+  node::ChildProcess process_;
 };
 
 // The part of node/deploy/haproxy.cfg for Slack, with the servers and addresses of a test.

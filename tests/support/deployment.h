@@ -82,7 +82,7 @@ class Deployment {
   }
   // Sends SIGTERM. Returns true if the peer exits with 0.
   [[nodiscard]] bool stop(std::size_t peer) {
-    node::cli::ChildProcess& process = *peers_[peer].process;
+    node::ChildProcess& process = *peers_[peer].process;
     return process.stop(Process::kPatience) && process.ending() == "exit code 0";
   }
   void kill(std::size_t peer) { peers_[peer].process->kill(); }
@@ -179,7 +179,7 @@ class Deployment {
   struct Peer {
     std::string binary;
     std::uint16_t slack_port = 0;
-    std::optional<node::cli::ChildProcess> process;
+    std::optional<node::ChildProcess> process;
   };
 
   static std::string name(std::size_t peer) { return {static_cast<char>('a' + peer)}; }

@@ -4,13 +4,10 @@
 #include <poll.h>
 #include <pty.h>
 #include <signal.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cctype>
-#include <cerrno>
 #include <cstdlib>
 #include <fstream>
 #include <iterator>
@@ -36,44 +33,30 @@ int left_ms(Clock::time_point deadline) {
 }  // namespace
 
 Process::Process(const std::vector<std::string>& command, Input input) {
-  std::vector<char*> arguments;
-  for (const std::string& one : command) arguments.push_back(const_cast<char*>(one.c_str()));
-  arguments.push_back(nullptr);
-  int to[2] = {-1, -1};
-  int from[2] = {-1, -1};
+  node::ChildStreams streams;
   if (input == Input::kPipe) {
+    int to[2] = {-1, -1};
+    int from[2] = {-1, -1};
     CHECK(::pipe2(to, O_CLOEXEC) == 0 && ::pipe2(from, O_CLOEXEC) == 0);
-    pid_ = ::fork();
-  } else {
-    pid_ = ::forkpty(&in_, nullptr, nullptr, nullptr);
-  }
-  CHECK(pid_ >= 0);
-  if (pid_ == 0) {
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (input == Input::kPipe) {
-      ::dup2(to[0], STDIN_FILENO);
-      ::dup2(from[1], STDOUT_FILENO);
-      ::dup2(from[1], STDERR_FILENO);
-    }
-    ::execv(arguments[0], arguments.data());
-    ::_exit(127);
-  }
-  if (input == Input::kPipe) {
-    ::close(to[0]);
-    ::close(from[1]);
+    streams = {to[0], from[1], from[1]};
     in_ = to[1];
     out_ = from[0];
   } else {
+    int terminal = -1;
+    CHECK(::openpty(&in_, &terminal, nullptr, nullptr, nullptr) == 0);
     ::fcntl(in_, F_SETFD, FD_CLOEXEC);
+    streams = {terminal, terminal, terminal};
     out_ = in_;
   }
+  const auto group =
+      input == Input::kPipe ? node::ChildGroup::kParent : node::ChildGroup::kTerminal;
+  child_ = node::ChildProcess::start(command, streams, group).value();
+  ::close(streams.input);
+  if (streams.output != streams.input) ::close(streams.output);
 }
 
 Process::~Process() {
-  if (pid_ > 0) {
-    ::kill(pid_, SIGKILL);
-    ::waitpid(pid_, nullptr, 0);
-  }
+  child_->kill();
   if (in_ >= 0 && in_ != out_) ::close(in_);
   if (out_ >= 0) ::close(out_);
 }
@@ -91,11 +74,6 @@ void Process::end_input() {
   CHECK(in_ != out_);
   ::close(in_);
   in_ = -1;
-}
-
-void Process::signal(int number) const {
-  CHECK(pid_ > 0);
-  ::kill(pid_, number);
 }
 
 Process::Reading Process::read_more(Clock::time_point deadline) {
@@ -119,13 +97,7 @@ bool Process::read_until(std::string_view text) {
 int Process::finish(std::chrono::seconds patience) {
   const auto deadline = Clock::now() + patience;
   while (read_more(deadline) == Reading::kMore) continue;
-  int status = 0;
-  while (::waitpid(pid_, &status, WNOHANG) != pid_) {
-    if (Clock::now() >= deadline) return kStuck;
-    std::this_thread::sleep_for(kLookEvery);
-  }
-  pid_ = -1;
-  return WIFSIGNALED(status) ? -WTERMSIG(status) : WEXITSTATUS(status);
+  return child_->wait(std::chrono::milliseconds(left_ms(deadline))) ? child_->exit_code() : kStuck;
 }
 
 TemporaryFolder::TemporaryFolder() {

@@ -1,17 +1,17 @@
-// Process: a program that a test runs as a person would: with input, output and signals.
-//
-// Shape    standard output and error come as one text. Waiting ends with what is waited for or with
-//          kPatience; nothing sleeps for a fixed time.
-// Thread   the one that started it: it dies with that thread.
+// A ChildProcess whose input a test types and whose output it reads, through pipes or a terminal.
+// Standard output and error arrive as one text. The child dies with the thread that started it.
 #pragma once
 
 #include <sys/types.h>
 
 #include <chrono>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "node/os/child_process.h"
 
 namespace tests {
 
@@ -27,11 +27,9 @@ class Process {
   Process(const Process&) = delete;
   Process& operator=(const Process&) = delete;
 
-  [[nodiscard]] pid_t pid() const { return pid_; }
-
   void type(std::string_view text);
   void end_input();  // REQUIRES Input::kPipe
-  void signal(int number) const;
+  void signal(int number) { child_->signal(number); }
 
   // Reads on until the output holds `text`; false if it ends before.
   bool read_until(std::string_view text);
@@ -47,7 +45,7 @@ class Process {
 
   Reading read_more(std::chrono::steady_clock::time_point deadline);
 
-  pid_t pid_ = -1;
+  std::optional<node::ChildProcess> child_;
   int in_ = -1;
   int out_ = -1;
   std::string output_;

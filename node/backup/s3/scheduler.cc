@@ -1,8 +1,6 @@
 #include "node/backup/s3/scheduler.h"
 
 #include <fcntl.h>
-#include <spawn.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,7 +10,6 @@
 #include <csignal>
 #include <cstring>
 #include <utility>
-#include <vector>
 
 #include "node/core/display_text.h"
 #include "node/os/clock.h"
@@ -23,25 +20,6 @@ namespace {
 
 constexpr std::size_t kBackupOutcomeBytesMax = 64 << 10;   // Far above a URL and an error.
 constexpr std::chrono::milliseconds kBackupPauseMin{200};  // Between runs that take an interval.
-
-// Returns an errno, or 0. The child shares standard error, and no other descriptor of the peer.
-int spawn_backup_process(const std::string& program, std::vector<std::string> words, int input,
-                         int output, pid_t& pid) {
-  std::vector<char*> arguments;
-  arguments.reserve(words.size() + 1);
-  for (std::string& word : words) arguments.push_back(word.data());
-  arguments.push_back(nullptr);
-  posix_spawn_file_actions_t actions;
-  ::posix_spawn_file_actions_init(&actions);
-  int error = ::posix_spawn_file_actions_adddup2(&actions, input, STDIN_FILENO);
-  if (error == 0) error = ::posix_spawn_file_actions_adddup2(&actions, output, STDOUT_FILENO);
-  if (error == 0) error = ::posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
-  if (error == 0) {
-    error = ::posix_spawn(&pid, program.c_str(), &actions, nullptr, arguments.data(), environ);
-  }
-  ::posix_spawn_file_actions_destroy(&actions);
-  return error;
-}
 
 }  // namespace
 
@@ -57,10 +35,6 @@ BackupScheduler::BackupScheduler(boost::asio::io_context& io, BackupJob job, Log
   run_after({});  // Finds the newest backup, and reveals wrong settings immediately.
 }
 
-BackupScheduler::~BackupScheduler() {
-  if (pid_ > 0) reap();
-}
-
 void BackupScheduler::run_after(std::chrono::milliseconds delay) {
   timer_.expires_after(delay);
   timer_.async_wait([this](boost::system::error_code error) {
@@ -70,58 +44,50 @@ void BackupScheduler::run_after(std::chrono::milliseconds delay) {
 
 void BackupScheduler::run() {
   job_.list_only = read_clock().steady < first_backup_at_;
-  if (const int error = spawn()) {
+  if (const auto started = spawn(); !started) {
     BackupOutcome outcome;
-    outcome.error = std::string("cannot start the backup process: ") + std::strerror(error);
+    outcome.error = "cannot start the backup process: " + started.error().message;
     return finish(outcome);
   }
   timer_.expires_after(kRunTimeMax);
-  timer_.async_wait([this, pid = pid_](boost::system::error_code error) {
-    if (!error && pid == pid_) ::kill(pid, SIGKILL);
+  timer_.async_wait([this, pid = process_->pid()](boost::system::error_code error) {
+    if (!error && process_ && process_->pid() == pid) process_->signal(SIGKILL);
   });
   output_.clear();
-  // The pipe closes when the process exits, so reap() does not have to wait.
+  // The pipe closes when the process exits, so collect() does not have to wait.
   boost::asio::async_read(pipe_, boost::asio::dynamic_buffer(output_, kBackupOutcomeBytesMax),
                           [this](boost::system::error_code, std::size_t) { finish(collect()); });
 }
 
-int BackupScheduler::spawn() {
+crdt::Result<void> BackupScheduler::spawn() {
   MemoryFile input;  // Keeps the S3 secret off the command line and the disk.
   input.append(encode_backup_job(job_));
-  if (input.error() != 0) return input.error();
+  if (input.error() != 0) return crdt::Error(std::strerror(input.error()));
   std::array<int, 2> ends{};
   if (::lseek(input.descriptor(), 0, SEEK_SET) != 0 || ::pipe2(ends.data(), O_CLOEXEC) != 0) {
-    return errno;
+    return crdt::Error(std::strerror(errno));
   }
   pipe_.assign(ends[0]);
-  const int error = spawn_backup_process(
+  auto process = ChildProcess::spawn(
       program_,
       {"muster", "backup", "--data", job_.place.data_dir, "--to", "s3://", kScheduledBackupFlag},
-      input.descriptor(), ends[1], pid_);
+      {input.descriptor(), ends[1], STDERR_FILENO});
   ::close(ends[1]);
-  if (error != 0) {
+  if (!process) {
     pipe_.close();
-    pid_ = -1;
+    return process.error();
   }
-  return error;
-}
-
-int BackupScheduler::reap() {
-  const pid_t pid = std::exchange(pid_, -1);
-  ::kill(pid, SIGKILL);  // Does not change the status of a process that is already exiting.
-  int status = 0;
-  while (::waitpid(pid, &status, 0) < 0 && errno == EINTR) continue;
-  return status;
+  process_ = std::move(*process);
+  return {};
 }
 
 BackupOutcome BackupScheduler::collect() {
   pipe_.close();
-  const int status = reap();
+  process_->kill();
+  const std::string ending = std::exchange(process_, std::nullopt)->ending();
   if (auto outcome = decode_backup_outcome(output_)) return std::move(*outcome);
   BackupOutcome outcome;
-  outcome.error = "the backup process ended with " +
-                  (WIFSIGNALED(status) ? "signal " + std::to_string(WTERMSIG(status))
-                                       : "exit code " + std::to_string(WEXITSTATUS(status)));
+  outcome.error = "the backup process ended with " + ending;
   return outcome;
 }
 

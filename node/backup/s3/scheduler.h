@@ -2,18 +2,19 @@
 // the network can block the event loop. Failures are retried with exponential backoff.
 //
 // Use it only on the loop's thread. The loop must not run after the scheduler is destroyed.
+// Destruction kills a running backup. The next run aborts its upload.
 #pragma once
-
-#include <sys/types.h>
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/posix/basic_stream_descriptor.hpp>
 #include <chrono>
+#include <optional>
 #include <string>
 
 #include "node/backup/s3/job.h"
 #include "node/core/event.h"
 #include "node/net/tcp.h"
+#include "node/os/child_process.h"
 #include "node/os/log.h"
 
 namespace node {
@@ -33,7 +34,6 @@ class BackupScheduler {
   // None of the delays above exceeds the interval. `log` must outlive the scheduler.
   BackupScheduler(boost::asio::io_context& io, BackupJob job, Log& log,
                   std::string program = "/proc/self/exe");
-  ~BackupScheduler();  // Kills a running backup. The next run aborts its upload.
 
   BackupScheduler(const BackupScheduler&) = delete;
   BackupScheduler& operator=(const BackupScheduler&) = delete;
@@ -43,8 +43,7 @@ class BackupScheduler {
  private:
   void run_after(std::chrono::milliseconds delay);
   void run();
-  [[nodiscard]] int spawn();  // Returns an errno, or 0.
-  int reap();                 // Returns the wait status.
+  [[nodiscard]] crdt::Result<void> spawn();
   [[nodiscard]] BackupOutcome collect();
   void finish(const BackupOutcome& outcome);
   [[nodiscard]] std::chrono::milliseconds time_until_due() const;
@@ -55,7 +54,7 @@ class BackupScheduler {
   const crdt::Instant first_backup_at_;
   Timer timer_;  // Starts the next run, or limits the current one.
   boost::asio::posix::basic_stream_descriptor<TcpExecutor> pipe_;
-  pid_t pid_ = -1;
+  std::optional<ChildProcess> process_;
   std::string output_;
   std::chrono::seconds backoff_ = kBackoffMin;
   BackupStatus status_;

@@ -123,7 +123,7 @@ class Bootstrap : public testing::Test {
 
   TemporaryFolder folder_;
   std::vector<std::uint16_t> ports_ = node::cli::free_loopback_ports(3).value();
-  std::array<std::optional<node::cli::ChildProcess>, 4> processes_;
+  std::array<std::optional<node::ChildProcess>, 4> processes_;
 };
 
 TEST_F(Bootstrap, PeersStartInAnyOrderAndLaterNeedNoOtherPeer) {

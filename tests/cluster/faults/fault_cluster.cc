@@ -59,7 +59,7 @@ std::string why_no_fake_clock() {
   if (fake_clock_library().empty()) return "no libfaketime";
   std::vector<std::string> command = with_clock("/nowhere");
   command.insert(command.end(), {tests::muster_binary(), "--version"});
-  auto process = node::cli::ChildProcess::start(command, "/dev/null");
+  auto process = node::ChildProcess::start(command, "/dev/null");
   const bool works =
       process && process->wait(FaultCluster::kAnswerWithin) && process->ending() == "exit code 0";
   return works ? std::string() : "a libfaketime that does not live with this build";
@@ -94,11 +94,11 @@ bool is_traced(pid_t pid) {
 }
 
 // Makes every fdatasync of the process an I/O error, from when it is traced until it is not.
-crdt::Result<node::cli::ChildProcess> break_syncs_of(pid_t pid) {
-  auto tracer = node::cli::ChildProcess::start(
-      {kStrace, "-f", "-qq", "-o", "/dev/null", "-p", std::to_string(pid), "-e", "trace=fdatasync",
-       "-e", "inject=fdatasync:error=EIO"},
-      "/dev/null");
+crdt::Result<node::ChildProcess> break_syncs_of(pid_t pid) {
+  auto tracer =
+      node::ChildProcess::start({kStrace, "-f", "-qq", "-o", "/dev/null", "-p", std::to_string(pid),
+                                 "-e", "trace=fdatasync", "-e", "inject=fdatasync:error=EIO"},
+                                "/dev/null");
   if (tracer) wait_until([&] { return is_traced(pid) || !tracer->running(); });
   if (!tracer || is_traced(pid)) return tracer;
   return crdt::Error("a strace that may not attach");
@@ -106,7 +106,7 @@ crdt::Result<node::cli::ChildProcess> break_syncs_of(pid_t pid) {
 
 std::string why_no_io_errors() {
   if (!fs::exists(kStrace)) return "no strace";
-  auto sleeper = node::cli::ChildProcess::start({"/bin/sleep", "60"}, "/dev/null");
+  auto sleeper = node::ChildProcess::start({"/bin/sleep", "60"}, "/dev/null");
   if (!sleeper) return sleeper.error().message;
   const auto tracer = break_syncs_of(sleeper->pid());
   return tracer ? std::string() : tracer.error().message;
@@ -259,8 +259,8 @@ crdt::Result<void> FaultCluster::launch(int number) {
   if (!fs::exists(peer.folder / "clock")) write_over(peer.folder / "clock", "+0\n");
   int ready[2];
   if (::pipe2(ready, O_CLOEXEC) != 0) return crdt::Error("no pipe is left");
-  auto process = node::cli::ChildProcess::start(command_of(number, ready[1]),
-                                                peer.folder / "output", ready[1]);
+  auto process =
+      node::ChildProcess::start(command_of(number, ready[1]), peer.folder / "output", ready[1]);
   ::close(ready[1]);
   char byte = 0;  // "listening ...", or the end of a process that would not start.
   pollfd entry{ready[0], POLLIN, 0};

@@ -89,8 +89,8 @@ class FaultCluster {
     std::vector<std::uint16_t> lanes;  // By number of the other peer, from 0; its own is 0.
     std::vector<Passage> passages;     // To the others, likewise.
     std::vector<bool> cut;             // From the others, likewise.
-    std::optional<node::cli::ChildProcess> process;
-    std::optional<node::cli::ChildProcess> tracer;  // What breaks its syncs.
+    std::optional<node::ChildProcess> process;
+    std::optional<node::ChildProcess> tracer;  // What breaks its syncs.
     bool mounted = false;
     bool disk_full = false;
   };

@@ -114,7 +114,7 @@ class S3Peer : public testing::Test {
   std::optional<Minio> minio;
   const std::vector<std::uint16_t> ports = node::cli::free_loopback_ports(3).value();
   nlohmann::json config;
-  std::optional<node::cli::ChildProcess> peer;
+  std::optional<node::ChildProcess> peer;
 };
 
 TEST_F(S3Peer, LosesNothingInAnOutageAndACrash) {

@@ -58,7 +58,7 @@ void Minio::start() {
   command.insert(command.end(), {minio_home() / "env/bin/minio", "server", "--quiet", "--address",
                                  node::cli::loopback_address(port_), folder_.path() / "data"});
   const std::string log = folder_.path() / "log";
-  process_ = node::cli::ChildProcess::start(command, log).value();
+  process_ = node::ChildProcess::start(command, log).value();
 
   const auto healthy = [this] {
     const auto answer = node::HttpClient("127.0.0.1", port_, Process::kPatience)

@@ -39,7 +39,7 @@ class Minio {
 
   TemporaryFolder folder_;
   std::uint16_t port_;
-  std::optional<node::cli::ChildProcess> process_;
+  std::optional<node::ChildProcess> process_;
 };
 
 }  // namespace tests

@@ -63,7 +63,7 @@ SlackEmulator::SlackEmulator(Tokens tokens, const nlohmann::json& manifest) : ma
                                       home / "node_modules/emulate/dist/index.js"};
   command.insert(command.end(), {"start", "--service", "slack", "--seed", seed});
   command.insert(command.end(), {"--host", "127.0.0.1", "--port", std::to_string(port_)});
-  process_ = node::cli::ChildProcess::start(command, output).value();
+  process_ = node::ChildProcess::start(command, output).value();
 
   node::HttpClient client("127.0.0.1", port_, Process::kPatience);
   const auto decided = [&] {

@@ -70,7 +70,7 @@ class SlackEmulator {
   nlohmann::json manifest_;
   TemporaryFolder folder_;
   std::uint16_t port_ = 0;
-  std::optional<node::cli::ChildProcess> process_;
+  std::optional<node::ChildProcess> process_;
 };
 
 }  // namespace tests

@@ -92,7 +92,7 @@ class SocketModePeers : public testing::Test {
   SocketSlack slack;
   tests::TemporaryFolder folder;
   std::uint16_t slack_port = 0;  // Of the peer that was created last.
-  std::map<std::string, node::cli::ChildProcess> peers;
+  std::map<std::string, node::ChildProcess> peers;
 };
 
 TEST_F(SocketModePeers, ServeACommandAPressAnEventAndARefresh) {

@@ -6,9 +6,10 @@
 #include <unistd.h>
 
 #include <array>
+#include <csignal>
 #include <string>
 
-namespace node::cli {
+namespace node {
 namespace {
 
 constexpr int kLongMs = 10000;  // Only a failing test waits that long.
@@ -43,5 +44,39 @@ TEST(ChildProcess, KeepsTheOneDescriptorItIsGiven) {
   ::close(pipe[0]);
 }
 
+TEST(ChildProcess, ReportsHowItEnded) {
+  auto exits = ChildProcess::start({"/bin/sh", "-c", "exit 3"}, "/dev/null").value();
+  exits.wait();
+  EXPECT_EQ(exits.exit_code(), 3);
+  EXPECT_EQ(exits.ending(), "exit code 3");
+
+  auto sleeps = ChildProcess::start({"/bin/sleep", "100"}, "/dev/null").value();
+  EXPECT_FALSE(sleeps.wait(std::chrono::milliseconds(1)));
+  EXPECT_EQ(sleeps.ending(), "");
+  sleeps.kill();
+  EXPECT_EQ(sleeps.exit_code(), -SIGKILL);
+  EXPECT_EQ(sleeps.ending(), "signal 9");
+}
+
+TEST(ChildProcess, SpawnPassesOnlyTheGivenEnvironment) {
+  std::array<int, 2> pipe{};
+  ASSERT_EQ(::pipe(pipe.data()), 0);
+  auto child = ChildProcess::spawn("/usr/bin/env", {"env"}, {.output = pipe[1]},
+                                   std::vector<std::string>{"A=1"});
+  ASSERT_TRUE(child);
+  ::close(pipe[1]);
+  child->wait();
+  std::array<char, 16> text{};
+  EXPECT_EQ(::read(pipe[0], text.data(), text.size() - 1), 4);
+  EXPECT_STREQ(text.data(), "A=1\n");
+  ::close(pipe[0]);
+}
+
+TEST(ChildProcess, SpawnFailsForAMissingProgram) {
+  const auto child = ChildProcess::spawn("/dev/null/program", {"program"}, {});
+  ASSERT_FALSE(child);
+  EXPECT_EQ(child.error().message, "Not a directory");
+}
+
 }  // namespace
-}  // namespace node::cli
+}  // namespace node
