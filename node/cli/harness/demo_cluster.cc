@@ -206,15 +206,15 @@ void DemoCluster::cut(std::pair<int, int> pair) {
   CHECK(options_.relayed);  // Otherwise nothing that could be cut lies between the peers.
   const auto [a, b] = ordered(pair);
   cuts_.insert({a, b});
-  relay_.cut(at(a).lanes[static_cast<std::size_t>(b - 1)]);
-  relay_.cut(at(b).lanes[static_cast<std::size_t>(a - 1)]);
+  relay_.set(at(a).lanes[static_cast<std::size_t>(b - 1)], {.cut = true});
+  relay_.set(at(b).lanes[static_cast<std::size_t>(a - 1)], {.cut = true});
 }
 
 void DemoCluster::heal(std::pair<int, int> pair) {
   const auto [a, b] = ordered(pair);
   cuts_.erase({a, b});
-  relay_.heal(at(a).lanes[static_cast<std::size_t>(b - 1)]);
-  relay_.heal(at(b).lanes[static_cast<std::size_t>(a - 1)]);
+  relay_.set(at(a).lanes[static_cast<std::size_t>(b - 1)], {});
+  relay_.set(at(b).lanes[static_cast<std::size_t>(a - 1)], {});
 }
 
 bool DemoCluster::is_cut(int a, int b) const { return cuts_.contains(ordered({a, b})); }

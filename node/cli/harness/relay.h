@@ -1,44 +1,59 @@
-// Relay: carries TCP between the peers of a demo, and can stop carrying it.
+// A TCP relay on loopback that can delay, hold, reset or refuse traffic. The demo cuts links with
+// it, and the cluster tests inject network faults.
 //
-// One listening port per lane. A lane leads from one peer to another, so a pair of peers is two
-// lanes; to cut a lane resets its connections and every new one, as a firewall would.
-//
-// Shape    its own thread and io_context; every method returns once it has taken effect, so nothing
-//          passes a lane after cut() has returned.
-// Size     kBufferBytes per direction of a connection; a slow reader slows its writer.
+// A lane is one listening port that leads to one target port. Bytes keep their order within a
+// connection, but not between connections. The relay runs its own thread, and each method returns
+// after its change has taken effect.
 #pragma once
 
+#include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <memory>
-#include <string>
 
 #include "crdt/base/result.h"
+#include "crdt/base/rng.h"
 
 namespace node::cli {
 
+// The faults of one direction of a lane.
+struct Passage {
+  std::chrono::milliseconds delay{0};
+  std::chrono::milliseconds jitter{0};  // The largest random delay that is added to each read.
+  int resets_per_mille = 0;  // The chance that a read resets the connection, as heavy loss would.
+  bool held = false;         // Buffers all bytes until it is cleared.
+};
+
+struct LaneState {
+  Passage forth{};        // From the side that connected.
+  Passage back{};         // To the side that connected.
+  bool cut = false;       // Resets open connections and new ones, as a firewall would.
+  bool refusing = false;  // Like `cut`, but connect() fails, so a client knows it sent nothing.
+};
+
 class Relay {
  public:
-  static constexpr std::size_t kBufferBytes = 64 << 10;  // A loopback socket's own is about this.
+  // For each direction of a connection. Above this the relay stops reading, which slows the sender.
+  static constexpr std::size_t kWaitingBytesMax = 256 << 10;  // About a socket's buffers on a WAN.
 
-  Relay();
-  ~Relay();  // Closes everything.
+  // `seed` determines jitter and random resets.
+  explicit Relay(const crdt::Rng::Seed& seed = {});
+  ~Relay();  // Closes all lanes and connections.
 
   Relay(const Relay&) = delete;
   Relay& operator=(const Relay&) = delete;
 
-  // Opens a lane to this loopback port; the answer is the port to connect to, which names the lane.
+  // Opens a lane to a loopback port. Returns the port to connect to, which identifies the lane.
   [[nodiscard]] crdt::Result<std::uint16_t> open(std::uint16_t to_port);
 
-  // New connections of the lane go to this port.
+  // Sends the lane's new connections to another port.
   void lead(std::uint16_t lane, std::uint16_t to_port);
 
-  void cut(std::uint16_t lane);
-  void heal(std::uint16_t lane);
+  // Also applies to the lane's open connections.
+  void set(std::uint16_t lane, const LaneState& state);
 
-  [[nodiscard]] bool is_cut(std::uint16_t lane) const;
-
-  // Connections that the lane carries now.
-  [[nodiscard]] std::size_t connections(std::uint16_t lane) const;
+  // Counts the resets that Passage::resets_per_mille caused.
+  [[nodiscard]] std::uint64_t resets_drawn() const;
 
  private:
   class Impl;

@@ -291,7 +291,7 @@ void FaultCluster::set_lanes(int a, int b) {
   relay_.set(at(b).lanes[ia], {at(b).passages[ia], at(a).passages[ib], cut});
 }
 
-void FaultCluster::set_passage(int from, int to, const Passage& passage) {
+void FaultCluster::set_passage(int from, int to, const node::cli::Passage& passage) {
   at(from).passages[static_cast<std::size_t>(to - 1)] = passage;
   set_lanes(from, to);
 }

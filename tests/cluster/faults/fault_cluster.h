@@ -1,7 +1,7 @@
 // FaultCluster: real `muster serve` processes on this machine, and every fault that it can do them.
 //
 // Shape    each peer has a folder (config.json, identity.key, store/, log, output) and reaches the
-//          others over lanes of tests/cluster/faults/relay.h. What a fault needs and the machine
+//          others over lanes of node/cli/harness/relay.h. What a fault needs and the machine
 //          lacks is said in one word by lacks(); the fault is then never asked for.
 //          The last peer's store lies on a small tmpfs of its own, where one can be mounted; where
 //          none can, a full disk is a disk reserve that is never free, and takes a restart.
@@ -22,8 +22,8 @@
 
 #include "crdt/base/result.h"
 #include "node/cli/harness/peer_status.h"
+#include "node/cli/harness/relay.h"
 #include "node/os/child_process.h"
-#include "tests/cluster/faults/relay.h"
 #include "tests/support/process.h"
 
 namespace tests {
@@ -54,7 +54,7 @@ class FaultCluster {
   [[nodiscard]] std::uint64_t resets_drawn() const { return relay_.resets_drawn(); }
 
   // One direction, and both at once.
-  void set_passage(int from, int to, const Passage& passage);
+  void set_passage(int from, int to, const node::cli::Passage& passage);
   void cut(int a, int b);
   void join(int a, int b);
 
@@ -86,9 +86,9 @@ class FaultCluster {
     std::atomic<std::uint16_t> slack_port{0};
     std::uint16_t admin_port = 0;
     std::uint16_t peers_port = 0;
-    std::vector<std::uint16_t> lanes;  // By number of the other peer, from 0; its own is 0.
-    std::vector<Passage> passages;     // To the others, likewise.
-    std::vector<bool> cut;             // From the others, likewise.
+    std::vector<std::uint16_t> lanes;          // By number of the other peer, from 0; its own is 0.
+    std::vector<node::cli::Passage> passages;  // To the others, likewise.
+    std::vector<bool> cut;                     // From the others, likewise.
     std::optional<node::ChildProcess> process;
     std::optional<node::ChildProcess> tracer;  // What breaks its syncs.
     bool mounted = false;
@@ -113,7 +113,7 @@ class FaultCluster {
   std::string problem_;
   TemporaryFolder folder_;
   std::string signing_secret_;
-  Relay relay_;
+  node::cli::Relay relay_;
   std::deque<Peer> peers_;  // After the relay: processes end before their lanes do.
 };
 

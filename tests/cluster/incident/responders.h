@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "node/cli/demo/slack.h"
+#include "node/cli/harness/relay.h"
 #include "tests/cluster/cluster.h"
-#include "tests/cluster/faults/relay.h"
 
 namespace tests {
 
@@ -61,7 +61,7 @@ class Responders {
   [[nodiscard]] std::string open_lane();
 
   std::unique_ptr<node::cli::DemoSlack> slack_ = node::cli::DemoSlack::open().value();
-  Relay relay_{{}};
+  node::cli::Relay relay_;
   std::uint16_t lane_ = 0;
   Cluster cluster_{open_lane()};
 };

@@ -1,5 +1,5 @@
-// Holds the relay that stands for a network against what it promises to do to one.
-#include "tests/cluster/faults/relay.h"
+// The faults that a relay injects.
+#include "node/cli/harness/relay.h"
 
 #include <arpa/inet.h>
 #include <fcntl.h>
@@ -20,9 +20,9 @@
 
 namespace {
 
+using node::cli::LaneState;
+using node::cli::Passage;
 using std::chrono::milliseconds;
-using tests::LaneState;
-using tests::Passage;
 
 sockaddr_in loopback(std::uint16_t port) {
   sockaddr_in address{};
@@ -106,7 +106,7 @@ class RelayTest : public testing::Test {
 
   std::uint16_t target_port = 0;
   Socket listener{listen_on_loopback(target_port)};
-  tests::Relay relay{tests::seed_of(7)};
+  node::cli::Relay relay{tests::seed_of(7)};
   std::uint16_t open_lane = 0;
 };
 
@@ -208,7 +208,7 @@ TEST_F(RelayTest, MoreThanItHoldsSlowsTheWriterAndArrivesWhole) {
     if (count > 0) sent += static_cast<std::size_t>(count);
     ASSERT_LT(sent, std::size_t{64} << 20) << "nothing slows the writer";
   }
-  ASSERT_GT(sent, tests::Relay::kWaitingBytesMax);
+  ASSERT_GT(sent, node::cli::Relay::kWaitingBytesMax);
   relay.set(open_lane, {});
   EXPECT_EQ(far.hear(sent).size(), sent);
 }
