@@ -17,8 +17,8 @@ std::optional<AccessRefusal> identify_session(AdminContext& context, const HttpR
   if (!knows_grants(context)) return AccessRefusal{503, std::string(kGrantsUnknown)};
   const auto document = context.repository.copy_of(cookie.key());
   if (!document) return AccessRefusal{503, document.error().message};
-  const auto session = find_sign_in(*document, slack::SignInKind::kSession, cookie.secret,
-                                    context.slack_now.value_or(context.now.wall));
+  const auto session =
+      find_sign_in(*document, slack::SignInKind::kSession, cookie.secret, admin_time(context));
   if (!session || !token_still_granted(context, *session)) {
     return AccessRefusal{401,
                          "this sign-in has ended, or has not reached this peer; sign in again"};

@@ -12,6 +12,11 @@ namespace node {
 
 inline constexpr std::string_view kSessionCookie = "muster_session";
 
+// Slack's time if a recent request showed it, or else this machine's.
+[[nodiscard]] inline crdt::WallTime admin_time(const AdminContext& context) {
+  return context.slack_now.value_or(context.now.wall);
+}
+
 struct Identity {
   AdminToken token{};  // Has no role if the caller showed a cookie, or nothing.
   slack::Caller caller{};

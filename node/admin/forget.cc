@@ -12,6 +12,7 @@
 #include "crdt/document/edit.h"
 #include "crdt/repository/keyspace.h"
 #include "node/admin/audit.h"
+#include "node/admin/caller.h"
 #include "node/state/records.h"
 #include "node/state/retention.h"
 #include "slack/incident/links/links.h"
@@ -75,7 +76,7 @@ crdt::Result<std::optional<WallTime>> end_of(AdminContext& context, const std::s
   if (!document) return document.error();
   if (const auto content = slack::incident::newest_content(**document)) meet(*content);
   if (!newest) return std::optional<WallTime>();
-  const WallTime now = context.slack_now.value_or(context.now.wall);
+  const WallTime now = admin_time(context);
   if (std::chrono::abs(now - context.now.wall) > kAheadMax) {
     return crdt::Error(
         "cannot choose a safe cutoff, because this peer's clock differs from Slack's by more than "
@@ -185,7 +186,7 @@ void serve_before(AdminContext& context, const AdminRequest& request) {
                   "data older than " + date_text(context.repository.horizon().before()) +
                       " is already purged; nothing was changed");
   }
-  if (before > context.slack_now.value_or(context.now.wall) - kKeepMin) {
+  if (before > admin_time(context) - kKeepMin) {
     return refuse(context, request, 400,
                   "the last " + std::to_string(kKeepMin.count()) +
                       " hours cannot be purged, because Slack may still retry those requests; give "

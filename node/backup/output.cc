@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <csignal>
 #include <cstring>
 #include <iostream>
 #include <string>
@@ -28,5 +29,16 @@ crdt::Result<void> StandardBackupOutput::finish() {
 }
 
 int StandardBackupOutput::descriptor() const { return STDOUT_FILENO; }
+
+crdt::Result<void> BackupDestination::open(const std::string& path) {
+  std::signal(SIGXFSZ, SIG_IGN);
+  is_file_ = path != "-";
+  return is_file_ ? file_.open(path) : crdt::Result<void>();
+}
+
+BackupOutput& BackupDestination::output() {
+  if (is_file_) return to_file_;
+  return to_standard_output_;
+}
 
 }  // namespace node

@@ -1,6 +1,7 @@
 // The destinations of a backup's bytes.
 #pragma once
 
+#include <string>
 #include <string_view>
 
 #include "crdt/base/result.h"
@@ -40,6 +41,20 @@ class StandardBackupOutput final : public BackupOutput {
   crdt::Result<void> write(std::string_view bytes) override;
   crdt::Result<void> finish() override;
   [[nodiscard]] int descriptor() const override;
+};
+
+// The destination that a command line names: standard output for "-", or else a new file.
+class BackupDestination {
+ public:
+  // Also ignores SIGXFSZ, so that exceeding a file-size limit fails the write.
+  [[nodiscard]] crdt::Result<void> open(const std::string& path);
+  [[nodiscard]] BackupOutput& output();
+
+ private:
+  NewFile file_;
+  FileBackupOutput to_file_{file_};
+  StandardBackupOutput to_standard_output_;
+  bool is_file_ = false;
 };
 
 }  // namespace node

@@ -20,6 +20,11 @@ namespace {
 constexpr std::size_t kLineBytesMax = 4096;  // No secret is longer. The rest is ignored.
 constexpr const char* kStandardInput = "standard input";
 
+std::string temporary_dir() {
+  const char* chosen = std::getenv("TMPDIR");
+  return chosen != nullptr && *chosen != 0 ? chosen : "/var/tmp";
+}
+
 crdt::Result<NamedFile> open_in_place(const std::string& path) {
   const RightsAt rights(path);
   NamedFile file{path, std::make_unique<std::ifstream>(path, std::ios::binary)};
@@ -28,25 +33,17 @@ crdt::Result<NamedFile> open_in_place(const std::string& path) {
 }
 
 crdt::Result<NamedFile> copy_to_temporary_file(std::istream& source, const std::string& name) {
-  const auto failure = [&name] {
-    return crdt::Error("cannot copy " + name + " to a temporary file in " + temporary_dir() + ": " +
-                       std::strerror(errno) + "; set TMPDIR to another directory");
-  };
-  std::string path = temporary_dir() + "/muster-XXXXXX";
-  const int descriptor = ::mkstemp(path.data());
-  if (descriptor < 0) return failure();
-  NamedFile file{name, std::make_unique<std::ifstream>(path, std::ios::binary)};
-  std::ofstream out(path, std::ios::binary);
-  ::unlink(path.c_str());
-  ::close(descriptor);
+  auto file = create_temporary_file();
+  if (!file) return file.error();
+  std::fstream& out = **file;
   std::array<char, 64 << 10> block{};
   while (source && out) {
     source.read(block.data(), block.size());
     out.write(block.data(), source.gcount());
   }
   if (source.bad()) return crdt::Error("cannot read " + name);
-  if (!out.flush() || !*file.in) return failure();
-  return file;
+  if (!out.flush() || !out.seekg(0)) return temporary_file_error(errno);
+  return NamedFile{name, std::move(*file)};
 }
 
 crdt::Result<std::string> read_secret_line(std::istream& in, const std::string& name) {
@@ -95,9 +92,21 @@ crdt::Result<std::string> read_text_input(const std::string& path) {
   return {boost::system::in_place_value, std::move(text)};
 }
 
-std::string temporary_dir() {
-  const char* chosen = std::getenv("TMPDIR");
-  return chosen != nullptr && *chosen != 0 ? chosen : "/var/tmp";
+crdt::Result<std::unique_ptr<std::fstream>> create_temporary_file() {
+  std::string path = temporary_dir() + "/muster-XXXXXX";
+  const int descriptor = ::mkstemp(path.data());
+  if (descriptor < 0) return temporary_file_error(errno);
+  auto file = std::make_unique<std::fstream>(path, std::ios::in | std::ios::out | std::ios::binary);
+  const int open_error = errno;
+  ::unlink(path.c_str());
+  ::close(descriptor);
+  if (!*file) return temporary_file_error(open_error);
+  return file;
+}
+
+crdt::Error temporary_file_error(int code) {
+  return crdt::Error("cannot write a temporary file in " + temporary_dir() + ": " +
+                     std::strerror(code) + "; set TMPDIR to another directory");
 }
 
 }  // namespace node

@@ -14,7 +14,7 @@ namespace node {
 
 struct NamedFile {
   std::string name;  // For messages: the path, or "standard input".
-  std::unique_ptr<std::ifstream> in;
+  std::unique_ptr<std::istream> in;
 
   [[nodiscard]] std::istream& from_start() const;
 };
@@ -28,7 +28,11 @@ struct NamedFile {
 // Returns the whole text, which may have kTextFileBytesMax bytes.
 [[nodiscard]] crdt::Result<std::string> read_text_input(const std::string& path);
 
-// Returns TMPDIR, or else /var/tmp, because /tmp is often held in memory.
-[[nodiscard]] std::string temporary_dir();
+// Returns an empty file without a name, open for reading and writing. It is in TMPDIR, or else in
+// /var/tmp, because /tmp is often held in memory.
+[[nodiscard]] crdt::Result<std::unique_ptr<std::fstream>> create_temporary_file();
+
+// Describes a failed write to such a file. `code` is an errno.
+[[nodiscard]] crdt::Error temporary_file_error(int code);
 
 }  // namespace node

@@ -18,6 +18,7 @@
 #include "node/os/disk_full.h"
 #include "node/os/rights.h"
 #include "node/os/sync_folder.h"
+#include "node/os/text_file.h"
 
 namespace node {
 namespace {
@@ -150,14 +151,9 @@ int NewFile::ask_keeper(Order order) const {
 }
 
 crdt::Result<void> NewFile::write(std::string_view bytes) {
-  while (!bytes.empty()) {
-    const ssize_t done = ::write(descriptor_, bytes.data(), bytes.size());
-    if (done < 0 && errno == EINTR) continue;
-    if (done < 0) return failed("write");
-    bytes.remove_prefix(static_cast<std::size_t>(done));
-    bytes_ += static_cast<std::uint64_t>(done);
-    unsynced_ += static_cast<std::uint64_t>(done);
-  }
+  if (!write_to_descriptor(descriptor_, bytes)) return failed("write");
+  bytes_ += bytes.size();
+  unsynced_ += bytes.size();
   if (unsynced_ < kSyncEvery) return {};
   unsynced_ = 0;
   return ::fdatasync(descriptor_) == 0 ? crdt::Result<void>() : failed("write");

@@ -28,17 +28,16 @@ std::string user_name() {
   return user != nullptr ? user->pw_name : std::to_string(::geteuid());
 }
 
-bool write_all(int descriptor, std::string_view text) {
-  while (!text.empty()) {
-    const ssize_t count = ::write(descriptor, text.data(), text.size());
-    if (count < 0 && errno == EINTR) continue;
-    if (count < 0) return false;
-    text.remove_prefix(static_cast<std::size_t>(count));
-  }
-  return ::fsync(descriptor) == 0;
-}
-
 }  // namespace
+
+bool write_to_descriptor(int descriptor, std::string_view bytes) {
+  while (!bytes.empty()) {
+    const ssize_t count = ::write(descriptor, bytes.data(), bytes.size());
+    if (count < 0 && errno != EINTR) return false;
+    if (count > 0) bytes.remove_prefix(count);
+  }
+  return true;
+}
 
 crdt::Result<TextFile> read_text_file(const std::string& path) {
   // Without O_NONBLOCK a pipe would hold up whoever looks, until somebody writes to it.
@@ -84,7 +83,7 @@ std::string_view without_padding(std::string_view text) {
 crdt::Result<void> write_new_file(const std::string& path, std::string_view text) {
   const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
   if (descriptor < 0) return failed("write", path);
-  const bool written = write_all(descriptor, text);
+  const bool written = write_to_descriptor(descriptor, text) && ::fsync(descriptor) == 0;
   const int error = errno;
   ::close(descriptor);
   if (written) return {};

@@ -22,6 +22,9 @@ struct TextFile {
 // Removes byte order marks and white space, including no-break spaces, from both ends.
 [[nodiscard]] std::string_view without_padding(std::string_view text);
 
+// Returns false, with errno set, if not all of `bytes` could be written.
+[[nodiscard]] bool write_to_descriptor(int descriptor, std::string_view bytes);
+
 // Mode 0600. Never replaces a file: an Error where one is there.
 [[nodiscard]] crdt::Result<void> write_new_file(const std::string& path, std::string_view text);
 

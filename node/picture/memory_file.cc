@@ -5,16 +5,9 @@
 
 #include <cerrno>
 
-namespace node {
+#include "node/os/text_file.h"
 
-bool write_to_descriptor(int descriptor, std::string_view bytes) {
-  while (!bytes.empty()) {
-    const ssize_t count = ::write(descriptor, bytes.data(), bytes.size());
-    if (count < 0 && errno != EINTR) return false;
-    if (count > 0) bytes.remove_prefix(count);
-  }
-  return true;
-}
+namespace node {
 
 MemoryFile::MemoryFile()
     : descriptor_(::memfd_create("picture", MFD_CLOEXEC)), error_(descriptor_ < 0 ? errno : 0) {}

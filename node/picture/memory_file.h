@@ -6,9 +6,6 @@
 
 namespace node {
 
-// Returns false if not all of `bytes` could be written.
-[[nodiscard]] bool write_to_descriptor(int descriptor, std::string_view bytes);
-
 class MemoryFile {
  public:
   MemoryFile();

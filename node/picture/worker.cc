@@ -11,8 +11,8 @@
 #include <new>
 #include <string>
 
+#include "node/os/text_file.h"
 #include "node/picture/convert.h"
-#include "node/picture/memory_file.h"
 
 namespace node {
 namespace {

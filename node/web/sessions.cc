@@ -17,10 +17,6 @@ using slack::SignInKind;
 
 constexpr std::size_t kSubjectsPerPage = 500;
 
-crdt::WallTime session_time(const AdminContext& context) {
-  return context.slack_now.value_or(context.now.wall);
-}
-
 // Returns the change's log row. `event` is read after `write` has run.
 crdt::Result<std::uint64_t> edit_sign_ins(AdminContext& context, const AdminRequest& request,
                                           const std::string& key,
@@ -32,7 +28,7 @@ crdt::Result<std::uint64_t> edit_sign_ins(AdminContext& context, const AdminRequ
   crdt::Edit edit(
       **document, context.repository.run(),
       {crdt::request_id_of({"admin", to_string(request.http.uuid)}), request.caller.name},
-      {session_time(context).time_since_epoch().count()}, context.repository.previous_context(key));
+      {admin_time(context).time_since_epoch().count()}, context.repository.previous_context(key));
   write(edit);
   if (edit.empty()) return context.repository.head();
   crdt::Change change{{{key, edit.finish()}}, {}};
@@ -71,7 +67,7 @@ nlohmann::json describe_session(AdminContext& context, const slack::Caller& call
 void start_session(AdminContext& context, const AdminRequest& request, slack::SignIn session,
                    const std::optional<slack::Credential>& link) {
   const slack::Credential cookie{subject_of(session.caller), context.draw_secret()};
-  session.expires = session_time(context) + slack::kSessionLifetime;
+  session.expires = admin_time(context) + slack::kSessionLifetime;
   const auto row = edit_sign_ins(context, request, cookie.key(), [&](crdt::Edit& edit) {
     if (link) remove_sign_in(edit, SignInKind::kLink, link->secret);
     add_sign_in(edit, SignInKind::kSession, cookie.secret, session);
@@ -93,7 +89,7 @@ void sign_in_with_token(AdminContext& context, const AdminRequest& request, std:
   if (!permits(slack::Access::kViewer, token->role)) {
     return refuse(context, request, 403, "this token can only deliver alerts");
   }
-  slack::SignIn session{{token->role, token->name}, session_time(context), {}};
+  slack::SignIn session{{token->role, token->name}, admin_time(context), {}};
   if (std::ranges::count(context.config.admin_tokens, *token) == 0) {
     session.token_hash.assign(token->hash.begin(), token->hash.end());
   }
@@ -105,7 +101,7 @@ void sign_in_with_link(AdminContext& context, const AdminRequest& request, std::
   const auto document = link ? context.repository.copy_of(link->key()) : crdt::Document();
   if (!document) return refuse(context, request, 503, document.error().message);
   const auto found =
-      link ? find_sign_in(*document, SignInKind::kLink, link->secret, session_time(context))
+      link ? find_sign_in(*document, SignInKind::kLink, link->secret, admin_time(context))
            : std::nullopt;
   if (found) return start_session(context, request, *found, link);
   refuse(context, request, 401, "this link has expired or has been used; get a new one in Slack");
@@ -154,7 +150,7 @@ void serve_sign_ins(AdminContext& context, const AdminRequest& request) {
   for (const std::string& key : keys) {
     const auto document = context.repository.copy_of(key);
     if (!document) return refuse(context, request, 503, document.error().message);
-    auto sessions = slack::list_sessions(*document, session_time(context));
+    auto sessions = slack::list_sessions(*document, admin_time(context));
     std::erase_if(sessions, [&](const auto& one) { return !token_still_granted(context, one); });
     if (sessions.empty()) continue;
     page["sign_ins"].push_back({{"subject", key.substr(prefix.size())},
@@ -180,7 +176,7 @@ void serve_revoke_sign_ins(AdminContext& context, const AdminRequest& request) {
   std::size_t ended = 0;
   slack::AuditEvent event{"signin.revoke", subject};
   const auto revoke = [&](crdt::Edit& edit) {
-    ended = slack::list_sessions(edit.document(), session_time(context)).size();
+    ended = slack::list_sessions(edit.document(), admin_time(context)).size();
     event.details.emplace_back("sessions", std::to_string(ended));
     slack::revoke_sign_ins(edit);
   };

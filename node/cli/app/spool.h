@@ -2,7 +2,7 @@
 // usable after the process drops its privileges. A forked child can write records for its parent.
 #pragma once
 
-#include <cstdio>
+#include <fstream>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -16,20 +16,20 @@ class Spool {
  public:
   static constexpr std::size_t kRecordBytesMax = 256 << 20;
 
-  // Uses TMPDIR, or else /var/tmp, because /tmp is often held in memory.
   [[nodiscard]] static crdt::Result<Spool> create();
 
   // Write all records, call rewind(), then read them in order.
   [[nodiscard]] crdt::Result<void> write(std::string_view record);
-  void rewind() { std::rewind(file_.get()); }
+  void rewind() {
+    file_->clear();
+    file_->seekg(0);
+  }
   [[nodiscard]] crdt::Result<std::string> read();
 
  private:
-  Spool(std::FILE* file, std::string folder)
-      : file_(file, std::fclose), folder_(std::move(folder)) {}
+  explicit Spool(std::unique_ptr<std::fstream> file) : file_(std::move(file)) {}
 
-  std::unique_ptr<std::FILE, int (*)(std::FILE*)> file_;
-  std::string folder_;
+  std::unique_ptr<std::fstream> file_;
 };
 
 }  // namespace node::cli

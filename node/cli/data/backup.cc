@@ -80,27 +80,22 @@ int exit_code_of_backup(const BackupReport& report) {
 }
 
 int back_up_to_stream(const BackupOptions& options) {
-  std::signal(SIGXFSZ, SIG_IGN);  // Exceeding a file-size limit then fails the write.
-  const bool to_stdout = options.file == "-";
-  if (to_stdout && ::isatty(STDOUT_FILENO) == 1) {
+  if (options.file == "-" && ::isatty(STDOUT_FILENO) == 1) {
     return failed(crdt::Error("a backup is binary and cannot be written to a terminal; redirect "
                               "standard output, or use --to FILE"),
                   kUnusable);
   }
-  NewFile file;
-  if (const auto opened = to_stdout ? crdt::Result<void>() : file.open(options.file); !opened) {
+  BackupDestination destination;
+  if (const auto opened = destination.open(options.file); !opened) {
     return failed(opened.error(), kUnusable);
   }
   const auto place = enter_place(options.place);
   if (!place) return failed(place.error(), kUnusable);
   const auto report = [&] {
     Progress progress("backup");
-    StandardBackupOutput standard;
-    FileBackupOutput named(file);
-    return write_backup(to_stdout ? static_cast<BackupOutput&>(standard) : named,
-                        {place->data_dir, options.rate * kMegabyte}, [&](const CopyProgress& done) {
-                          progress.show(done.rows, done.rows_total, done.bytes);
-                        });
+    return write_backup(
+        destination.output(), {place->data_dir, options.rate * kMegabyte},
+        [&](const CopyProgress& done) { progress.show(done.rows, done.rows_total, done.bytes); });
   }();
   if (!report) return failed(report.error());
   print(*report, options.file, options);

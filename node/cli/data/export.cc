@@ -1,7 +1,6 @@
 #include "node/cli/data/export.h"
 
 #include <CLI/CLI.hpp>
-#include <csignal>
 #include <iostream>
 #include <memory>
 #include <nlohmann/json.hpp>
@@ -23,21 +22,18 @@ struct ExportOptions {
 };
 
 int run(const ExportOptions& options) {
-  std::signal(SIGXFSZ, SIG_IGN);
   const bool to_stdout = options.file == "-";
-  NewFile file;
-  if (const auto opened = to_stdout ? crdt::Result<void>() : file.open(options.file); !opened) {
+  BackupDestination destination;
+  if (const auto opened = destination.open(options.file); !opened) {
     return failed(opened.error(), kUnusable);
   }
   const auto place = enter_place(options.place);
   if (!place) return failed(place.error(), kUnusable);
   const auto report = [&] {
     Progress progress("export");
-    StandardBackupOutput standard;
-    FileBackupOutput named(file);
-    return write_export(
-        place->data_dir, to_stdout ? static_cast<BackupOutput&>(standard) : named,
-        [&](const CopyProgress& done) { progress.show(done.rows, done.rows_total, done.bytes); });
+    return write_export(place->data_dir, destination.output(), [&](const CopyProgress& done) {
+      progress.show(done.rows, done.rows_total, done.bytes);
+    });
   }();
   if (!report) return failed(report.error());
   if (report->catching_up) {

@@ -48,4 +48,11 @@ ApiResult<LoadedIncident> open_incident(const ApiRequest& call) {
   return open_incident(call, std::string(parts.at(0)).append("/").append(parts.at(1)));
 }
 
+ApiResult<History> history_for(const ApiRequest& call, const LoadedIncident& incident,
+                               crdt::WallTime since) {
+  auto history = load_history(call.context, incident.id, incident.document, since);
+  if (!history) return error_response(503, "this peer is repairing the timeline; try another peer");
+  return *std::move(history);
+}
+
 }  // namespace slack::incident

@@ -6,6 +6,7 @@
 
 #include "slack/feature/route.h"
 #include "slack/incident/index/summary.h"
+#include "slack/incident/model/history.h"
 #include "slack/incident/people/people.h"
 
 namespace slack::incident {
@@ -36,6 +37,10 @@ using ApiResult = boost::system::result<T, RouteResponse>;
                                                       std::string_view name);
 // Takes the name from the request's path.
 [[nodiscard]] ApiResult<LoadedIncident> open_incident(const ApiRequest& call);
+
+// Fails with 503 while a timeline record is corrupt.
+[[nodiscard]] ApiResult<History> history_for(const ApiRequest& call, const LoadedIncident& incident,
+                                             crdt::WallTime since = {});
 
 [[nodiscard]] inline std::string version_text(std::uint64_t version) {
   return crdt::to_hex(crdt::big_endian(version));

@@ -14,12 +14,6 @@ namespace {
 constexpr std::size_t kPeopleReadMax = 5'000;  // A few milliseconds of work.
 constexpr std::size_t kPeopleListedMax = 50;
 
-ApiResult<History> history_for(const ApiRequest& call, const LoadedIncident& incident) {
-  auto history = load_history(call.context, incident.id, incident.document);
-  if (!history) return error_response(503, "this peer is repairing the timeline; try another peer");
-  return *std::move(history);
-}
-
 }  // namespace
 
 RouteResponse get_incident(const ApiRequest& call) {

@@ -39,9 +39,8 @@ std::optional<RouteResponse> ApiTransaction::find_earlier(const LoadedIncident& 
   // The marker expires sooner than the activity, but can arrive before it.
   replayed_ = crdt::is_handled(incident.document, request_);
   if (replayed_) return std::nullopt;
-  const auto history =
-      load_history(call_.context, incident.id, incident.document, time_ - kIdempotencyWindow);
-  if (!history) return error_response(503, "this peer is repairing the timeline; try another peer");
+  const auto history = history_for(call_, incident, time_ - kIdempotencyWindow);
+  if (!history) return history.error();
   bool reused = false;
   for (const Activity& activity : *history) {
     replayed_ = replayed_ || activity.request == request_;
