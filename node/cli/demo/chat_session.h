@@ -1,31 +1,25 @@
 // The lines of a prompt that act as a user of the fake Slack, however its requests reach a peer.
-// The state is who types, in which channel, and the last answer.
+// The state is who types, and in which channel.
 #pragma once
 
-#include <chrono>
-#include <functional>
 #include <ostream>
 #include <set>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "crdt/base/result.h"
-#include "node/cli/common/mrkdwn_text.h"
 #include "node/cli/demo/chat.h"
 #include "node/cli/demo/line.h"
 #include "node/cli/demo/people.h"
 #include "node/cli/demo/profiles.h"
+#include "node/cli/demo/prompt_output.h"
 #include "node/cli/demo/slack.h"
 
 namespace node::cli {
 
 class ChatSession {
  public:
-  static constexpr std::chrono::seconds kBoardWithin{60};  // Covers the wait after a lost post.
-
-  // Sleeps. Returns false if the program is to stop.
-  using Pause = std::function<bool(std::chrono::milliseconds)>;
+  using Pause = PromptOutput::Pause;
 
   ChatSession(const ChatSession&) = delete;
   ChatSession& operator=(const ChatSession&) = delete;
@@ -37,7 +31,6 @@ class ChatSession {
   [[nodiscard]] std::string prompt() const;
 
  protected:
-  using View = std::function<std::string(const TextStyle&)>;
   using Messages = std::vector<slack::fake::ChannelMessage>;
 
   ChatSession(ChatRoute route, DemoSlack& slack, const DemoProfiles& profiles, std::ostream& out,
@@ -72,33 +65,24 @@ class ChatSession {
   [[nodiscard]] Messages visible_messages(const std::string& user) const;
   // The app's visible messages that differ from `before`.
   [[nodiscard]] Messages changed_messages(const std::string& user, const Messages& before) const;
-  // Prints something that can still change. A following `expect` polls it.
-  void watch(View view);
-  void print(std::string_view answer);
-  void say(std::string_view text);
 
   DemoSlack& fake_slack;
   const DemoProfiles& sample_profiles;
   DemoChat demo_chat;
-  std::ostream& output;
+  PromptOutput answers;
   Pause wait_for;
   std::string current_user = "ann";
-  std::string last_answer;  // As text without colours: what `expect` looks at.
 
  private:
   void print_answer(const HttpAnswer& answer);
   // Waits up to three seconds for a modal, a reply or another changed message, and prints it.
   [[nodiscard]] crdt::Result<void> await_result(int peer, const std::string& user,
                                                 const Messages& before);
-  [[nodiscard]] crdt::Result<void> show_modal(int peer, const std::string& user);
-  [[nodiscard]] std::string draw_modal(const std::string& user, const TextStyle& style) const;
+  void watch_modal(const std::string& user);
 
-  TextStyle style_;
-  TextStyle plain_;
   std::string channel_ = kDemoChannel;
   std::set<std::string> printed_replies_;  // By ts. `channel` leaves these out.
   std::string last_reply_ts_;
-  View watched_;  // Empty unless the last answer came from watch().
   bool quit_ = false;
 };
 

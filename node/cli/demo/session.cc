@@ -17,7 +17,7 @@ DemoSession::DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& p
 crdt::Result<void> DemoSession::perform_one(const ControlLine auto& line) {
   const auto report = controls_.perform(line);
   if (!report) return report.error();
-  say(*report);
+  answers.say(*report);
   return {};
 }
 
@@ -29,13 +29,12 @@ crdt::Result<void> DemoSession::perform(const DemoLine& line) {
 crdt::Result<void> DemoSession::perform_one(const AlertLine& line) {
   const auto report = controls_.perform(line);
   if (!report) return report.error();
-  last_answer = *report;
-  print(*report);
+  answers.answer([&](const TextStyle&) { return *report; });
   return {};
 }
 
 crdt::Result<void> DemoSession::perform_one(const StatusLine&) {
-  watch([this](const TextStyle& style) { return draw_status(style); });
+  answers.watch([this](const TextStyle& style) { return draw_status(style); });
   return {};
 }
 
@@ -90,7 +89,7 @@ std::string DemoSession::draw_status(const TextStyle& style) {
 crdt::Result<void> DemoSession::perform_one(const WaitLine&) { return cluster_.settle(wait_for); }
 
 crdt::Result<void> DemoSession::perform_one(const HelpLine&) {
-  output << demo_help() << "\n" << std::flush;
+  answers.print_plain(demo_help());
   return {};
 }
 
@@ -98,16 +97,17 @@ crdt::Result<void> DemoSession::perform_one(const EmojiLine& line) {
   const std::string user = line.user.value_or(current_user);
   const std::string before = personas_.draw_profile(user);
   if (auto set = personas_.set_status(line.peer, user, line.emoji); !set) return set;
-  print("before  " + before);
-  watch([this, user](const TextStyle&) { return "after   " + personas_.draw_profile(user); });
-  if (const std::string hint = personas_.hint(line.peer, user); !hint.empty()) say(hint);
+  answers.print("before  " + before);
+  answers.watch(
+      [this, user](const TextStyle&) { return "after   " + personas_.draw_profile(user); });
+  if (const std::string hint = personas_.hint(line.peer, user); !hint.empty()) answers.say(hint);
   return {};
 }
 
 crdt::Result<void> DemoSession::perform_one(const ConnectLine& line) {
   const std::string user = line.user.value_or(current_user);
   if (auto connected = personas_.connect(line.peer, user); !connected) return connected;
-  say(user + " followed the consent link and pressed Allow");
+  answers.say(user + " followed the consent link and pressed Allow");
   return {};
 }
 

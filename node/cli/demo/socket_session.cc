@@ -98,14 +98,14 @@ crdt::Result<void> SocketSession::perform(std::string_view text) {
 }
 
 crdt::Result<void> SocketSession::perform_one(const StatusLine&) {
-  watch([this](const TextStyle&) {
+  answers.watch([this](const TextStyle&) {
     return plural(fake_slack.socket_connections(), "peer") + " connected";
   });
   return {};
 }
 
 crdt::Result<void> SocketSession::perform_one(const HelpLine&) {
-  output << help() << "\n" << std::flush;
+  answers.print_plain(help());
   return {};
 }
 
@@ -117,12 +117,13 @@ crdt::Result<void> SocketSession::perform_one(const EmojiLine& line) {
     workspace.users().set_status(read_clock().wall, old.id, line.emoji);
   });
   if (!sent) return sent.error();
-  print("before  " + before);
+  answers.print("before  " + before);
   const auto deadline = read_clock().steady + kProfileChangeWithin;
   while (fake_slack.profile(old.id).name == old.name && read_clock().steady < deadline) {
     if (!wait_for(kSocketPollEvery)) return crdt::Error("interrupted");
   }
-  watch([this, user](const TextStyle&) { return "after   " + sample_profiles.draw_profile(user); });
+  answers.watch(
+      [this, user](const TextStyle&) { return "after   " + sample_profiles.draw_profile(user); });
   return {};
 }
 
@@ -136,7 +137,7 @@ crdt::Result<void> SocketSession::perform_one(const ConnectLine& line) {
   const auto route = consent_route_in(blocks);
   if (!route) return route.error();
   if (auto allowed = DemoSlack::consent(id, *route); !allowed) return allowed;
-  say(user + " followed the consent link and pressed Allow");
+  answers.say(user + " followed the consent link and pressed Allow");
   return {};
 }
 
