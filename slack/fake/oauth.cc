@@ -165,12 +165,6 @@ void OAuth::uninstall(crdt::WallTime now) {
   events_.push(now, {{"type", "app_uninstalled"}});
 }
 
-bool OAuth::authorized(std::string_view user) const {
-  return std::any_of(tokens_.begin(), tokens_.end(), [&](const auto& entry) {
-    return entry.second.user == user && !entry.second.revoked;
-  });
-}
-
 crdt::Result<TokenGrant> OAuth::authenticate(crdt::WallTime now,
                                              std::string_view authorization) const {
   constexpr std::string_view kScheme = "Bearer ";

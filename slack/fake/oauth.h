@@ -54,8 +54,6 @@ class OAuth {
   // Revokes all tokens and queues tokens_revoked and app_uninstalled.
   void uninstall(crdt::WallTime now);
 
-  // Whether the user has a token that is not revoked. It may need a refresh.
-  [[nodiscard]] bool authorized(std::string_view user) const;
   // Every access token and refresh token that was ever valid, for searches for leaks.
   [[nodiscard]] const std::vector<std::string>& issued() const { return issued_; }
   [[nodiscard]] std::uint64_t refreshes() const { return refreshes_; }

@@ -33,7 +33,6 @@ struct WebCall {
 class SlackWebApi {
  public:
   static constexpr const char* kTeam = "T1";  // The default of SlackSetup::team.
-  static constexpr const char* kAppUser = kBotUserId;
 
   // `token` is a bot token with all scopes. If it is empty, only OAuth issues tokens.
   explicit SlackWebApi(std::string token, SlackSetup setup = {})

@@ -1,7 +1,6 @@
 #include "slack/feature/field_write.h"
 
 #include <chrono>
-#include <utility>
 
 #include "crdt/base/planted.h"
 #include "slack/inbound/signature.h"
@@ -24,18 +23,6 @@ bool asked_later(const crdt::Leaf& leaf, const crdt::Edit& edit, crdt::WallTime 
   const auto latest = std::chrono::floor<std::chrono::seconds>(now.time_since_epoch());
   if (second_of(leaf.rank) > latest + kRankAheadMax) return false;
   return second_of(leaf.rank) > second_of(edit.time());
-}
-
-Written write_field(crdt::Edit& edit, std::string_view path, std::string value,
-                    std::string_view initial, bool contested, crdt::WallTime now) {
-  const crdt::Leaf* current = edit.document().winner(path);
-  const std::string_view shown = current == nullptr ? initial : std::string_view(current->value);
-  const bool later = current != nullptr && asked_later(*current, edit, now);
-  const bool settles = contested && !crdt::planted(crdt::Bug::kConflictStays);
-  if (shown == value && (later || !settles)) return Written::kSame;
-  if (later) return Written::kKeptNewer;
-  edit.write(path, std::move(value));
-  return Written::kWritten;
 }
 
 }  // namespace slack

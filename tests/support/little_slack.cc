@@ -26,10 +26,7 @@ node::ApiAnswer LittleSlack::answer(const node::ApiCall& call) {
 }
 
 std::string LittleSlack::perform(const node::ApiCall& call) {
-  if (!call.url.empty()) {
-    url_posts_.push_back(call);
-    return "ok";
-  }
+  if (!call.url.empty()) return "ok";
   json asked = json::parse(call.body);
   for (const std::string& key : {std::string(call.method), asked.value("channel", "")}) {
     if (errors.contains(key)) return json{{"ok", false}, {"error", errors[key]}}.dump();

@@ -44,8 +44,6 @@ class LittleSlack {
   [[nodiscard]] std::vector<LittleMessage>& in(const std::string& channel) {
     return channels_[channel];
   }
-  // The calls to a response_url or an upload_url that arrived, in order.
-  [[nodiscard]] const std::vector<node::ApiCall>& url_posts() const { return url_posts_; }
   // The methods that were called, in order.
   [[nodiscard]] const std::vector<std::string>& called() const { return called_; }
   [[nodiscard]] std::size_t count(std::string_view method) const;
@@ -55,7 +53,6 @@ class LittleSlack {
 
   std::map<std::string, std::vector<LittleMessage>> channels_;
   std::vector<std::string> called_;
-  std::vector<node::ApiCall> url_posts_;
   std::int64_t last_micros_ = 0;  // Of the latest message's name.
 };
 
