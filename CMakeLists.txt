@@ -134,7 +134,7 @@ muster_library(replica "${replica_sources}" gossip slack console_files absl::btr
                absl::flat_hash_set)
 
 # The store on disk and the operating system wrappers. The simulator links them too.
-muster_sources(lmdb_sources node/os node/disk)
+muster_sources(lmdb_sources node/os node/process node/disk)
 muster_library(lmdb_store "${lmdb_sources}" replica PkgConfig::LMDB PkgConfig::SECCOMP
                spdlog::spdlog Threads::Threads absl::time)
 

@@ -23,7 +23,7 @@
 #include "crdt/base/result.h"
 #include "gossip/roster/entry.h"
 #include "node/cli/common/admin_client.h"
-#include "node/os/child_process.h"
+#include "node/process/child_process.h"
 
 namespace node::bench {
 

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "crdt/base/result.h"
-#include "node/os/child_process.h"
+#include "node/process/child_process.h"
 
 namespace node::bench {
 

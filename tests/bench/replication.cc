@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "node/os/child_process.h"
+#include "node/process/child_process.h"
 #include "tests/support/places.h"
 
 namespace {

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "node/os/child_process.h"
+#include "node/process/child_process.h"
 
 namespace tests {
 

@@ -14,8 +14,8 @@
 #include "node/backup/s3/job.h"
 #include "node/core/event.h"
 #include "node/net/tcp.h"
-#include "node/os/child_process.h"
 #include "node/os/log.h"
+#include "node/process/child_process.h"
 
 namespace node {
 

@@ -24,7 +24,7 @@
 #include "node/cli/harness/peer_status.h"
 #include "node/cli/harness/relay.h"
 #include "node/net/http_client.h"
-#include "node/os/child_process.h"
+#include "node/process/child_process.h"
 
 namespace node::cli {
 

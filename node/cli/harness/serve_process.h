@@ -9,7 +9,7 @@
 #include <filesystem>
 
 #include "crdt/base/result.h"
-#include "node/os/child_process.h"
+#include "node/process/child_process.h"
 
 namespace node::cli {
 

@@ -23,7 +23,7 @@
 #include "crdt/base/result.h"
 #include "node/cli/harness/peer_status.h"
 #include "node/cli/harness/relay.h"
-#include "node/os/child_process.h"
+#include "node/process/child_process.h"
 #include "tests/support/process.h"
 
 namespace tests {

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "node/os/child_process.h"
+#include "node/process/child_process.h"
 #include "tests/support/process.h"
 
 namespace tests {

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "node/cli/harness/consent.h"
-#include "node/os/child_process.h"
+#include "node/process/child_process.h"
 #include "tests/support/process.h"
 
 namespace tests {

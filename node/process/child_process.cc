@@ -1,4 +1,4 @@
-#include "node/os/child_process.h"
+#include "node/process/child_process.h"
 
 #include <fcntl.h>
 #include <linux/close_range.h>
