@@ -42,7 +42,6 @@ class BenchCluster {
   [[nodiscard]] int size() const { return static_cast<int>(peers_.size()); }
   [[nodiscard]] const std::string& name_of(int peer) const { return at(peer).member.name; }
   [[nodiscard]] const std::string& signing_secret() const { return signing_secret_; }
-  [[nodiscard]] std::filesystem::path folder_of(int peer) const { return at(peer).folder; }
   [[nodiscard]] std::filesystem::path store_of(int peer) const { return at(peer).folder / "store"; }
   [[nodiscard]] std::uint16_t slack_port(int peer) const { return at(peer).slack_port; }
   [[nodiscard]] pid_t pid_of(int peer) const;  // REQUIRES it was started

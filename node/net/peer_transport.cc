@@ -156,7 +156,6 @@ class PeerTransport::Impl {
   }
 
   [[nodiscard]] const std::string& address() const { return address_; }
-  [[nodiscard]] std::size_t links() const { return links_.size(); }
   [[nodiscard]] std::uint64_t bytes_sent() const { return bytes_sent_; }
   [[nodiscard]] std::uint64_t bytes_received() const { return bytes_received_; }
 
@@ -382,13 +381,11 @@ PeerTransport::PeerTransport(std::unique_ptr<Impl> impl) : impl_(std::move(impl)
 PeerTransport::~PeerTransport() = default;
 
 std::string PeerTransport::address() const { return impl_->address(); }
-std::size_t PeerTransport::links() const { return impl_->links(); }
 std::uint64_t PeerTransport::bytes_sent() const { return impl_->bytes_sent(); }
 std::uint64_t PeerTransport::bytes_received() const { return impl_->bytes_received(); }
 void PeerTransport::send(LinkSend&& send) { impl_->send(std::move(send)); }
 void PeerTransport::close(gossip::LinkId link) { impl_->close(link); }
 void PeerTransport::dial(const std::string& address) { impl_->dial(address); }
 void PeerTransport::drop_links() { impl_->drop_links(); }
-void PeerTransport::stop() { impl_->stop(); }
 
 }  // namespace node

@@ -44,7 +44,6 @@ class PeerTransport {
   PeerTransport& operator=(const PeerTransport&) = delete;
 
   [[nodiscard]] std::string address() const;  // With the port that was bound.
-  [[nodiscard]] std::size_t links() const;
   // Handed to the kernel and taken from it, on all links there ever were.
   [[nodiscard]] std::uint64_t bytes_sent() const;
   [[nodiscard]] std::uint64_t bytes_received() const;
@@ -57,8 +56,6 @@ class PeerTransport {
 
   // Closes all links and ends all dials, without events.
   void drop_links();
-
-  void stop();  // drop_links(), and accepts no more.
 
  private:
   class Impl;

@@ -152,7 +152,6 @@ int NewFile::ask_keeper(Order order) const {
 
 crdt::Result<void> NewFile::write(std::string_view bytes) {
   if (!write_to_descriptor(descriptor_, bytes)) return failed("write");
-  bytes_ += bytes.size();
   unsynced_ += bytes.size();
   if (unsynced_ < kSyncEvery) return {};
   unsynced_ = 0;

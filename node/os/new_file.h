@@ -33,7 +33,6 @@ class NewFile {
   void take_back();  // After finish().
 
   [[nodiscard]] int descriptor() const { return descriptor_; }
-  [[nodiscard]] std::uint64_t bytes() const { return bytes_; }  // Written so far.
 
  private:
   enum class Order : char { kPublish, kRemove };
@@ -48,7 +47,6 @@ class NewFile {
   int descriptor_ = -1;
   int orders_ = -1;
   pid_t keeper_ = -1;
-  std::uint64_t bytes_ = 0;
   std::uint64_t unsynced_ = 0;
 };
 

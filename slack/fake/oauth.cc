@@ -63,12 +63,6 @@ crdt::Result<std::string> OAuth::approve(crdt::WallTime now, std::string_view au
   return callback_url(*query, "code", text);
 }
 
-crdt::Result<std::string> OAuth::deny(std::string_view authorize_url) const {
-  const auto query = authorize_query(authorize_url, setup_);
-  if (!query) return query.error();
-  return callback_url(*query, "error", "access_denied");
-}
-
 std::string OAuth::user_token(const std::string& user, ScopeSet scopes) {
   issued_.push_back(unique("xoxp-"));
   tokens_[issued_.back()] = {user, std::move(scopes)};

@@ -39,12 +39,11 @@ class OAuth {
   // `bot_token`, unless it is empty, has all scopes and does not expire.
   OAuth(const SlackSetup& setup, EventQueue& events, const std::string& bot_token);
 
-  // The user presses Allow or Cancel. Only the query of `authorize_url` is read. Returns the URL to
+  // The user presses Allow. Only the query of `authorize_url` is read. Returns the URL to
   // which Slack redirects the browser, or Slack's error code.
   [[nodiscard]] crdt::Result<std::string> approve(crdt::WallTime now,
                                                   std::string_view authorize_url,
                                                   const std::string& user);
-  [[nodiscard]] crdt::Result<std::string> deny(std::string_view authorize_url) const;
 
   // Returns a user token without the browser flow. It does not expire.
   [[nodiscard]] std::string user_token(const std::string& user, ScopeSet scopes = {"*"});

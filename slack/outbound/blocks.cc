@@ -3,10 +3,8 @@
 #include <utility>
 
 #include "crdt/base/byte_io.h"
-#include "crdt/base/check.h"
 #include "slack/outbound/block_limits.h"
 #include "slack/text/json_writer.h"
-#include "slack/text/utf8.h"
 
 namespace slack {
 namespace {
@@ -117,25 +115,6 @@ crdt::Result<Message> decode_message(std::string_view bytes) {
   }
   if (!in.at_end()) return crdt::Error("the stored reply is corrupt");
   return message;
-}
-
-bool Lines::add(std::string line, std::size_t reserve) {
-  const std::size_t chars = utf8_length(line);
-  CHECK(chars <= kLineCharsMax);
-  if (total_chars_ + 1 + chars + reserve > kMessageCharsMax) return false;
-  if (open_ && section_chars_ + 1 + chars <= kSectionCharsMax) {
-    message_.blocks.back().text.append("\n").append(line);
-    section_chars_ += 1 + chars;
-    total_chars_ += 1 + chars;
-    return true;
-  }
-  // One block is left for what must come after.
-  if (message_.blocks.size() + 1 >= kBlocksMax) return false;
-  message_.blocks.push_back({BlockKind::kSection, std::move(line)});
-  section_chars_ = chars;
-  total_chars_ += chars;
-  open_ = true;
-  return true;
 }
 
 }  // namespace slack

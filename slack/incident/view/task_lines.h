@@ -1,4 +1,4 @@
-// The lines that show a task, an incident and their conflicts. Each is at most kLineCharsMax long.
+// The lines that show a task, an incident and their conflicts. Each fits in one section.
 #pragma once
 
 #include <cstddef>

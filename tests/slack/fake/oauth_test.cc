@@ -35,8 +35,6 @@ TEST_F(FakeOAuth, RefusesBadRequests) {
   EXPECT_EQ(access(approve())["error"], "bad_redirect_uri");
   EXPECT_EQ(form("oauth.v2.access", "client_id=1.2&" + approve())["error"], "bad_client_secret");
   EXPECT_FALSE(api.oauth().approve(now, authorize, "U1"));
-  EXPECT_EQ(slack::fake::url_target(api.oauth().deny(authorize).value()),
-            "/back?error=access_denied&state=s1");
   const std::string query = approve();
   now += std::chrono::minutes(11);
   EXPECT_EQ(access(query + redirect)["error"], "invalid_code");
