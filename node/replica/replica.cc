@@ -118,6 +118,7 @@ class Replica::Impl {
   void on(const Now& now, const BatchEnd&) {
     std::optional<Instant>& wake_at = core_.effects.wake_at;
     reporter_.tick(now.steady);
+    calls_.watch_takeovers(now.steady);
     router_.retry_deferred(now);
     for (const auto& host : features_) keep_earliest(wake_at, host->calls().flush());
     if (core_.peer) {

@@ -22,6 +22,16 @@ slack::ClusterView cluster_view(const ReplicaCore& core) {
   return {1 + reach.others, 1 + (complete ? reach.others : reach.linked), core.letter()};
 }
 
+// After a restart or the loss of a peer, this Replica may take over work whose previous owner has
+// just used the burst.
+void SlackCalls::watch_takeovers(crdt::Instant now) {
+  if (!enabled()) return;
+  const std::size_t linked = core_.peer->reach().linked;
+  const bool takes_over = linked_ ? linked < *linked_ : core_.config.gossip.starts > 1;
+  if (takes_over) budget_.forfeit_bursts(now);
+  linked_ = linked;
+}
+
 crdt::Instant SlackCalls::next_at(crdt::Instant now, const slack::CallTarget& target) {
   const slack::ClusterView cluster = cluster_view(core_);
   budget_.share(cluster.reachable, cluster.peers);

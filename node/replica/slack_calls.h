@@ -44,6 +44,9 @@ class SlackCalls {
 
   void add_to(Status& status) const;
 
+  // Call at the end of every batch, before the features tick.
+  void watch_takeovers(crdt::Instant now);
+
  private:
   struct InFlight {
     slack::CallTarget target;
@@ -68,6 +71,7 @@ class SlackCalls {
   std::uint64_t next_id_;
   std::map<ApiCallId, InFlight> in_flight_;
   slack::RateBudget budget_;
+  std::optional<std::size_t> linked_;  // Linked peers at the end of the previous batch.
   std::map<OutageKey, Outage> outages_;
   int failures_in_a_row_ = 0;  // Of the transport or the configured bot token.
   std::optional<crdt::Instant> aside_since_;

@@ -65,6 +65,7 @@ void RateBudget::spend(Instant now, const std::string& installation, std::string
   forget(now);
   Instant& clock = spent_.try_emplace(name_of(installation, method), now).first->second;
   if (!crdt::planted(crdt::Bug::kBudgetPilesUp)) clock = std::max(clock, now);
+  clock = std::max(clock, forfeited_at_ + interval(method) * (burst_of(method) - 1));
   clock += interval(method);
   if (!channel.empty()) held_[installation + '/' + channel] = now + kChannelPause;
 }

@@ -30,6 +30,9 @@ class RateBudget {
   // REQUIRES 1 <= seen <= peers.
   void share(std::size_t seen, std::size_t peers);
 
+  // Assumes that another caller has just used the burst of every method. One call remains.
+  void forfeit_bursts(crdt::Instant now) { forfeited_at_ = now; }
+
   // The moment from which the call may be made; `now` where that has come. An empty `channel`: it
   // is no message to all of one.
   [[nodiscard]] crdt::Instant next(crdt::Instant now, const std::string& installation,
@@ -49,6 +52,7 @@ class RateBudget {
 
   Times held_;   // Until then not at all.
   Times spent_;  // The virtual clocks: kBurst intervals ahead of now at most.
+  crdt::Instant forfeited_at_ = crdt::Instant::min();
   std::size_t seen_ = 1;
   std::size_t peers_ = 1;
 };

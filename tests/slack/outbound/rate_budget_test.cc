@@ -35,6 +35,21 @@ TEST(RateBudget, ASideThatSeesAThirdOfThePeersTakesAThird) {
   EXPECT_NEAR(calls_within(budget, kUpdateMessage, 600s), 150, RateBudget::kBurst + 1);
 }
 
+TEST(RateBudget, AForfeitedBurstLeavesOneCallAndReturnsWithTime) {
+  const auto burst_at = [](Instant now) {
+    RateBudget budget;
+    budget.forfeit_bursts(Instant(10s));
+    int calls = 0;
+    for (; budget.next(now, "T1", kUpdateMessage, "") == now; ++calls) {
+      budget.spend(now, "T1", kUpdateMessage, "");
+    }
+    return calls;
+  };
+  EXPECT_EQ(burst_at(Instant(10s)), 1);
+  EXPECT_EQ(burst_at(Instant(13s)), 3);
+  EXPECT_EQ(burst_at(Instant(16s)), RateBudget::kBurst);
+}
+
 TEST(RateBudget, SaysOneThingASecondInAChannel) {
   RateBudget budget;
   budget.spend(Instant(10s), "T1", kPostMessage, "C1");
