@@ -56,6 +56,11 @@ Driver::Driver(Store& store, Performer& performer, ReplicaConfig config,
   build(now, Replica::Mode::kReadWrite);
 }
 
+void Driver::guard_against_rollback(RollbackDetector& detector, Entropy entropy) {
+  detector_ = &detector;
+  entropy_ = std::move(entropy);
+}
+
 bool Driver::submit(Event event) {
   const auto* request = std::get_if<HttpRequest>(&event);
   const bool is_work = request != nullptr || std::holds_alternative<LinkBytes>(event);
@@ -108,6 +113,7 @@ void Driver::take_batch() {
 
 void Driver::run_batch(const crdt::Now& now) {
   if (queue_.empty()) return;
+  check_clocks(now);
   if (probe_at_ && now.steady >= *probe_at_) probe(now);
   if (misled_) {  // By now it may be readable.
     drop_replica();
@@ -117,6 +123,7 @@ void Driver::run_batch(const crdt::Now& now) {
   take_batch();
   crdt::Transaction& txn = store_.begin();
   Effects effects = step_all(now, txn, batch_);
+  if (abort_if_behind_slack(now)) return;
   if (crdt::planted(crdt::Bug::kEffectsBeforeCommit)) {
     Effects early = std::exchange(effects, Effects{});
     effects.wake_at = early.wake_at;
@@ -148,6 +155,38 @@ void Driver::run_batch(const crdt::Now& now) {
   if (const auto worked = store_.work_ahead(); !worked) recover(now, worked.error());
 }
 
+// A snapshot taken after this check is harmless. The batch is deterministic, so the resumed process
+// repeats it exactly, and the next check finds the gap.
+void Driver::check_clocks(const crdt::Now& now) {
+  if (detector_ == nullptr) return;
+  const auto evidence = detector_->begin_batch(now);
+  if (!evidence || read_only()) return;  // A read-only Replica is replaced before any write.
+  performer_.perform(replica_->release_replies());
+  begin_epoch(now, *evidence);
+}
+
+// Only the Replica can authenticate a timestamp, so the batch has already been stepped. Its events
+// return to the queue for the next Replica.
+bool Driver::abort_if_behind_slack(const crdt::Now& now) {
+  const auto timestamp = replica_->take_slack_time();
+  if (detector_ == nullptr || !timestamp) return false;
+  const auto evidence = detector_->check_slack_time(now, *timestamp);
+  if (!evidence || read_only()) return false;
+  store_.abort();
+  queue_.insert(queue_.begin(), std::make_move_iterator(batch_.begin()),
+                std::make_move_iterator(batch_.end()));
+  batch_.clear();
+  begin_epoch(now, *evidence);
+  return true;
+}
+
+void Driver::begin_epoch(const crdt::Now& now, const std::string& evidence) {
+  notify(Level::kInfo,
+         evidence + "; starting a new epoch in case this machine was restored from a snapshot");
+  drop_replica();
+  build(now, Replica::Mode::kReadWrite);
+}
+
 Effects Driver::step(const crdt::Now& now, crdt::Transaction& txn, const Event& event) {
   if (!stopwatch_ || !is_events_api_request(event)) return replica_->step(now, txn, event);
   const crdt::Instant start = stopwatch_();
@@ -170,6 +209,7 @@ Effects Driver::step_all(const crdt::Now& now, crdt::Transaction& txn,
 }
 
 void Driver::build(const crdt::Now& now, Replica::Mode mode) {
+  if (entropy_) rng_ = crdt::Rng(entropy_());
   crdt::Rng::Seed seed{};
   rng_.fill(seed);
   CHECK(replica_ == nullptr);

@@ -14,7 +14,8 @@
 //          full leaves the Replica read-only: links stay down, and a small write is tried every
 //          kProbeEvery until one holds. Exchanges that the dropped Replica still owed an answer are
 //          given up. Where a Replica wants a new run (Effects::new_run), it is replaced after its
-//          effects, in the same way.
+//          effects, in the same way. After a suspected VM rollback it is replaced before its
+//          next commit (guard_against_rollback).
 // Thread   one.
 #pragma once
 
@@ -30,6 +31,7 @@
 #include "node/core/effects.h"
 #include "node/core/event.h"
 #include "node/core/store.h"
+#include "node/engine/rollback_detector.h"
 #include "node/replica/replica.h"
 
 namespace node {
@@ -68,6 +70,12 @@ class Driver {
   using Stopwatch = std::function<crdt::Instant()>;
   void time_events_with(Stopwatch stopwatch) { stopwatch_ = std::move(stopwatch); }
 
+  // Starts a new epoch whenever `detector` suspects a VM rollback, and seeds every later Replica
+  // from `entropy`, whose results must not repeat after a rollback. `detector` must outlive the
+  // driver. The caller must call its end_batch() before it waits for events.
+  using Entropy = std::function<crdt::Rng::Seed()>;
+  void guard_against_rollback(RollbackDetector& detector, Entropy entropy);
+
   // False when the queue is full: the caller refuses the request or closes the link. Only what
   // carries new work is ever refused; that something has gone always fits. REQUIRES exchange ids
   // that grow in the order of submission.
@@ -97,6 +105,9 @@ class Driver {
   void build(const crdt::Now& now, Replica::Mode mode);
   void drop_replica();
   [[nodiscard]] bool replacement_due(crdt::Instant now);
+  void check_clocks(const crdt::Now& now);
+  [[nodiscard]] bool abort_if_behind_slack(const crdt::Now& now);
+  void begin_epoch(const crdt::Now& now, const std::string& evidence);
   void probe(const crdt::Now& now);
   Effects step(const crdt::Now& now, crdt::Transaction& txn, const Event& event);
   Effects step_all(const crdt::Now& now, crdt::Transaction& txn, const std::vector<Event>& batch);
@@ -111,6 +122,8 @@ class Driver {
   ReplicaConfig config_;
   crdt::Rng rng_;
   Stopwatch stopwatch_;
+  RollbackDetector* detector_ = nullptr;
+  Entropy entropy_;
   std::unique_ptr<Replica> replica_;
   std::vector<Event> queue_;
   std::vector<Event> batch_;  // Out of the queue, not yet committed; empty between batches.

@@ -49,6 +49,13 @@ class Replica::Impl {
     core_.reconfigure(config);
   }
 
+  std::optional<crdt::WallTime> take_slack_time() { return slack_.take_newest_timestamp(); }
+
+  Effects release_replies() {
+    held_.release(Instant::max());
+    return std::exchange(core_.effects, {});
+  }
+
  private:
   void on(const Now& now, const HttpRequest& request) {
     if (is_socket_probe(request)) {
@@ -199,6 +206,10 @@ Replica::Replica(const ReplicaConfig& config, const crdt::Rng::Seed& seed, const
 Replica::~Replica() = default;
 
 void Replica::reconfigure(const ReplicaConfig& config) { impl_->reconfigure(config); }
+
+std::optional<crdt::WallTime> Replica::take_slack_time() { return impl_->take_slack_time(); }
+
+Effects Replica::release_replies() { return impl_->release_replies(); }
 
 Effects Replica::step(const Now& now, crdt::Transaction& txn, const Event& event) {
   return impl_->step(now, txn, event);

@@ -8,6 +8,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 
 #include "crdt/base/instant.h"
 #include "crdt/base/rng.h"
@@ -35,6 +36,13 @@ class Replica {
   // Replaces the configuration between two batches. The next batch announces the change to peers.
   // REQUIRES that only settings which can be reloaded differ (node/config/keys.cc).
   void reconfigure(const ReplicaConfig& config);
+
+  // Returns the newest timestamp among the Slack requests accepted since the previous call.
+  [[nodiscard]] std::optional<crdt::WallTime> take_slack_time();
+
+  // Returns the replies that are held for replication. Their changes are already committed. Call
+  // between two batches, before dropping the Replica.
+  [[nodiscard]] Effects release_replies();
 
  private:
   class Impl;

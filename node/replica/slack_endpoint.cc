@@ -1,5 +1,6 @@
 #include "node/replica/slack_endpoint.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "slack/inbound/socket_mode.h"
@@ -70,6 +71,7 @@ crdt::WallTime SlackEndpoint::observe_socket_time(const crdt::Now& now, const Ht
   const auto seconds = slack::parse_timestamp(slack::header_of(http.timestamps).value);
   if (!seconds) return std::chrono::floor<std::chrono::seconds>(now.wall);
   core_.slack_clock.take(now, crdt::WallTime(*seconds));
+  newest_timestamp_ = std::max(newest_timestamp_, {crdt::WallTime(*seconds)});
   return crdt::WallTime(*seconds);
 }
 
@@ -92,6 +94,7 @@ void SlackEndpoint::observe_signature(const crdt::Now& now, const slack::HttpReq
     if (then != Verdict::kGenuine) return;
   }
   core_.slack_clock.take(now, stamped);
+  if (!untimely) newest_timestamp_ = std::max(newest_timestamp_, {stamped});
 }
 
 }  // namespace node

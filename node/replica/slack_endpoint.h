@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <utility>
 
 #include "node/replica/request_router.h"
 #include "slack/inbound/http.h"
@@ -28,6 +29,11 @@ class SlackEndpoint {
   void serve_envelope(const crdt::Now& now, const HttpRequest& http);
   void serve_probe(const crdt::Now& now, const HttpRequest& http, std::string_view why_not_ready);
 
+  // See Replica::take_slack_time().
+  [[nodiscard]] std::optional<crdt::WallTime> take_newest_timestamp() {
+    return std::exchange(newest_timestamp_, std::nullopt);
+  }
+
  private:
   // Returns Slack's time as the Socket Mode client knows it, or else the local time.
   crdt::WallTime observe_socket_time(const crdt::Now& now, const HttpRequest& http);
@@ -41,6 +47,7 @@ class SlackEndpoint {
   RequestRouter& router_;
   slack::Verifier verifier_;
   std::optional<SignatureCounts> since_secret_change_;
+  std::optional<crdt::WallTime> newest_timestamp_;
 };
 
 }  // namespace node

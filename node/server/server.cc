@@ -64,19 +64,24 @@ boost::system::result<std::unique_ptr<Server>, StartFailure> Server::open(const 
   if (const auto opened = server->open_socket_mode(config); !opened) {
     return StartFailure{opened.error()};
   }
-  crdt::Rng::Seed seed{};
-  server->rng_.fill(seed);
-  Performer& performer = *server;
   server->tokens_ = server->open_access(config.data_dir);
-  server->driver_ = std::make_unique<Driver>(*server->store_.front, performer,
-                                             server->replica_config(config), seed, read_clock());
-  server->driver_->time_events_with([] { return read_clock().steady; });
+  server->start_driver(config);
   if (const auto saved = record_cluster_secret(config.data_dir, config.replica.gossip); !saved) {
     log.write(Level::kWarning,
               "cannot record the cluster secret's fingerprint: " + saved.error().message);
   }
   if (!server->driver_->read_only()) mark_as_served(config, log);
   return server;
+}
+
+void Server::start_driver(const Config& config) {
+  const auto entropy = [] { return mix_with_clocks(seed_from_system(), read_clock()); };
+  const crdt::Now now = read_clock();
+  Performer& performer = *this;
+  driver_ =
+      std::make_unique<Driver>(*store_.front, performer, replica_config(config), entropy(), now);
+  driver_->time_events_with([] { return read_clock().steady; });
+  driver_->guard_against_rollback(rollback_detector_.emplace(now), entropy);
 }
 
 // A peer that operators cannot ask still serves: a full disk is the likely reason.
@@ -236,6 +241,7 @@ void Server::turn() {
   const crdt::Now now = read_clock();
   driver_->run_batch(now);
   check_journal(now.steady);
+  rollback_detector_->end_batch(read_clock(), driver_->wake_at());
   if (!driver_->idle()) schedule_turn();
   arm_wake();
 }
@@ -263,9 +269,10 @@ void Server::on_wake() {
 }
 
 Uuid Server::next_uuid() {
-  // Version 4, variant 1: random.
+  // Version 4, variant 1: random. Request ids derive from it, and rng_ repeats after a VM rollback.
+  const auto time = static_cast<std::uint64_t>(read_clock().wall.time_since_epoch().count());
   return {(rng_.next() & ~std::uint64_t{0xf000}) | 0x4000,
-          rng_.next() >> 2 | std::uint64_t{1} << 63};
+          (rng_.next() ^ time << 2) >> 2 | std::uint64_t{1} << 63};
 }
 
 void Server::perform(Effects&& effects) {

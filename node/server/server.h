@@ -22,6 +22,7 @@
 #include "node/config/reloader.h"
 #include "node/core/intake.h"
 #include "node/engine/driver.h"
+#include "node/engine/rollback_detector.h"
 #include "node/net/http_server.h"
 #include "node/net/peer_transport.h"
 #include "node/net/tcp.h"
@@ -84,6 +85,7 @@ class Server final : private Performer, private Intake {
   // REQUIRES the store is open and all listen.
   [[nodiscard]] std::vector<AdminToken> open_access(const std::string& data_dir);
   void check_journal(crdt::Instant now);
+  void start_driver(const Config& config);
   void schedule_turn();
   void turn();
   void arm_wake();
@@ -104,7 +106,8 @@ class Server final : private Performer, private Intake {
   std::unique_ptr<HttpServer> admin_;
   std::unique_ptr<PeerTransport> peers_;
   std::unique_ptr<OutboundServices> outbound_;
-  std::unique_ptr<SocketModeClient> socket_mode_;  // Null without an app-level token.
+  std::unique_ptr<SocketModeClient> socket_mode_;      // Null without an app-level token.
+  std::optional<RollbackDetector> rollback_detector_;  // Created with the driver.
   std::unique_ptr<Driver> driver_;
   boost::asio::signal_set signals_;
   ConfigReloader reloader_;         // Holds the settings that are in effect.

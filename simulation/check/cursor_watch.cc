@@ -17,7 +17,7 @@ std::optional<std::string> CursorWatch::lacking(NodeIndex holder, NodeIndex othe
                                                 RowsBelow& rows) {
   const auto& damaged = nemesis_.damaged();
   if (holder == other || damaged.contains(holder) || damaged.contains(other)) return std::nullopt;
-  if (nemesis_.put_back() > 0) return std::nullopt;
+  if (nemesis_.hidden_rollbacks() > 0) return std::nullopt;
   const auto missing = missing_below_cursor(cluster_.store(holder), cluster_.store(other),
                                             cluster_.public_key(other), rows);
   if (!missing) return std::nullopt;
@@ -25,8 +25,7 @@ std::optional<std::string> CursorWatch::lacking(NodeIndex holder, NodeIndex othe
          letter_of(other) + ": " + *missing;
 }
 
-// A process that ended may have left less than it had; so may a failed commit, after which a node
-// has no life() until it starts again.
+// A process that ended may have left less than it had; so may a failed commit.
 RowsBelow& CursorWatch::unseen(NodeIndex holder, NodeIndex other) {
   Seen& seen = seen_[{holder, other}];
   const auto lives = std::pair(cluster_.life(holder), cluster_.life(other));

@@ -56,7 +56,8 @@ Faults
   Rare       put-back (VM snapshot rollback) and flip-stored (disk corruption), in 1 run of 10
              lies (protocol violations), in 1 run of 4 without operators
              during-join (a failure during a join), in 1 run of 2 with operators
-  If named   move (nodes restart on new addresses); not part of "all"
+  If named   move (nodes restart on new addresses) and put-back-stale (a VM rollback that the
+             clocks hide, which can lose data); neither is part of "all"
 
   --faults partition,crash     uses exactly these
   --faults none                uses none

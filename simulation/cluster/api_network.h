@@ -71,8 +71,6 @@ class ApiNetwork {
   void clear_weather();
 
   [[nodiscard]] std::uint64_t calls() const { return calls_; }
-  // How many of them Slack refused, because nodes called too often.
-  [[nodiscard]] std::uint64_t limits_met() const { return limits_met_; }
   // A call that Slack had told this very node to make later; empty where there was none.
   [[nodiscard]] const std::string& impatient() const { return impatient_; }
   // Both, after a run of this length.
@@ -96,7 +94,7 @@ class ApiNetwork {
   std::vector<std::function<void(const ExecutedCall&)>> observers_;
   OnSending on_sending_;
   std::uint64_t calls_ = 0;
-  std::uint64_t limits_met_ = 0;
+  std::uint64_t limits_met_ = 0;  // Calls that Slack refused because they came too often.
   struct Hush {
     Time from{};
     Time until{};

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "crdt/base/check.h"
+#include "crdt/base/seed.h"
 #include "simulation/cluster/cluster_node.h"
 #include "simulation/core/event_words.h"
 
@@ -128,27 +129,31 @@ void Cluster::start(NodeIndex index) {
   Node& node = *nodes_[index];
   if (node.driver != nullptr || node.retired || node.place == Place::kEmpty) return;
   node.config.gossip.run_min = gossip::Config{}.run_min;
-  start(index, ++node.starts);
+  const std::uint64_t stream = index << 32 | ++node.starts;
+  node.memory = {Dice(options_.seed, "process", stream).seed(),
+                 crdt::Rng(Dice(options_.seed, "kernel", stream).seed()),
+                 node::RollbackDetector(node.clock.at(scheduler_.now()))};
+  launch(node);
 }
 
 std::optional<std::uint64_t> Cluster::life(NodeIndex index) const {
-  const Node& node = *nodes_[index];
-  if (node.driver == nullptr || node.rebuilds != node.rebuilds_before) return std::nullopt;
-  return node.started_as;
+  return running(index) ? std::optional(mind(index)) : std::nullopt;
 }
 
-void Cluster::start_again(NodeIndex index, std::uint64_t life) {
+std::optional<ProcessMemory> Cluster::memory(NodeIndex index) const {
+  return running(index) ? nodes_[index]->memory : std::nullopt;
+}
+
+void Cluster::restore(NodeIndex index, const ProcessMemory& memory) {
   Node& node = *nodes_[index];
   if (node.retired) return;
   node.config.gossip.run_min = {};  // It runs since before.
-  start(index, life);
+  node.memory = memory;
+  launch(node);
 }
 
-void Cluster::start(NodeIndex index, std::uint64_t life) {
-  Node& node = *nodes_[index];
+void Cluster::launch(Node& node) {
   CHECK(node.driver == nullptr);
-  node.started_as = life;
-  node.rebuilds_before = node.rebuilds;
   ++node.life;
   node.host_up = true;
   node.turn_due = false;
@@ -156,14 +161,18 @@ void Cluster::start(NodeIndex index, std::uint64_t life) {
   node.queued = 0;
   node.paused_until = Time{};
   note(node, "starts", "");
-  const crdt::Rng::Seed seed = Dice(options_.seed, "process", index << 32 | life).seed();
   node.store.reset();
   node.disk->live(true);
   try {
     node.store = node.disk->open();
     if (storage_.watch) node.store = storage_.watch(std::move(node.store), *node.disk);
     const crdt::Now now = node.clock.at(scheduler_.now());
-    node.driver = std::make_unique<node::Driver>(*node.store, node, node.config, seed, now);
+    node.driver =
+        std::make_unique<node::Driver>(*node.store, node, node.config, node.memory->seed, now);
+    node.driver->guard_against_rollback(node.memory->detector, [this, &node] {
+      const crdt::Rng::Seed drawn = crdt::draw_seed(node.memory->kernel);
+      return node.memory->seed = node::mix_with_clocks(drawn, node.clock.at(scheduler_.now()));
+    });
   } catch (const Disk::PowerLoss&) {
     coverage_.reach(Mark::kCrashWhileStarting);
     return died_within(node);
@@ -318,6 +327,7 @@ void Cluster::turn(Node& node) {
     if (node.life != life) return;  // Stored, and never said.
     node.commit_took = took;
     perform(node, std::move(work));
+    node.memory->detector.end_batch(node.clock.at(scheduler_.now()), node.driver->wake_at());
     arm_wake(node);
   });
   if (!node.driver->idle()) schedule_turn(node);

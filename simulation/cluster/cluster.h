@@ -45,6 +45,13 @@ enum class Place {
   kLeft,    // It was removed. Its process may go on all the same.
 };
 
+// The parts of a machine's memory that determine its replica ids.
+struct ProcessMemory {
+  crdt::Rng::Seed seed;  // The seed of the current Replica.
+  crdt::Rng kernel;      // The kernel's generator. Nothing reseeds it after a rollback.
+  node::RollbackDetector detector;
+};
+
 class Cluster final : private NetworkUser {
  public:
   // Absent: the connection broke, or was never made.
@@ -119,11 +126,12 @@ class Cluster final : private NetworkUser {
   [[nodiscard]] bool unreadable(NodeIndex node) const;
   // Whether it has reported a corrupt record that no peer could repair.
   [[nodiscard]] bool lost_record(NodeIndex node) const;
-  // What tells this life of a running process from its others: which id its Replica drew. Nothing
-  // where that drew another since.
+  // Returns mind(), or nothing if the node is down.
   [[nodiscard]] std::optional<std::uint64_t> life(NodeIndex node) const;
-  // The same process goes on, with the id that it drew in that life. REQUIRES that it is down.
-  void start_again(NodeIndex node, std::uint64_t life);
+  // Returns what a VM snapshot would keep of the process, or nothing if the node is down.
+  [[nodiscard]] std::optional<ProcessMemory> memory(NodeIndex node) const;
+  // Continues that process, with its replica id and without its links. REQUIRES that it is down.
+  void restore(NodeIndex node, const ProcessMemory& memory);
 
   // The longest queue of events that any driver had.
   [[nodiscard]] std::size_t queue_max() const { return queue_max_; }
@@ -157,7 +165,7 @@ class Cluster final : private NetworkUser {
   void link_closed(NodeIndex node, gossip::LinkId link, const std::string& reason) override;
   void dial_failed(NodeIndex node, const std::string& address, const std::string& reason) override;
 
-  void start(NodeIndex node, std::uint64_t life);
+  void launch(Node& node);
   bool submit(Node& node, node::Event event);
   void schedule_turn(Node& node);
   void turn(Node& node);

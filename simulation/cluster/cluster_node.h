@@ -24,15 +24,14 @@ struct Cluster::Node final : node::Performer {
   std::unique_ptr<Disk> copy;  // Made when it is first read while the node is down.
   NodeClock clock;
   Dice dice;
-  std::unique_ptr<node::Store> store;  // Of its process; over the copy where there is none.
+  std::unique_ptr<node::Store> store;   // Of its process; over the copy where there is none.
+  std::optional<ProcessMemory> memory;  // Set from the first start on.
   std::unique_ptr<node::Driver> driver;
   std::vector<Work> work;
   std::map<node::ExchangeId, OnReply> waiting;
   Duration commit_mean{};
   std::uint64_t starts = 0;
-  std::uint64_t rebuilds = 0;         // Of its Replica, by its driver.
-  std::uint64_t started_as = 0;       // Which of its starts draws what this life draws.
-  std::uint64_t rebuilds_before = 0;  // This life.
+  std::uint64_t rebuilds = 0;  // Of its Replica, by its driver.
   std::uint64_t losses = 0;
   std::uint64_t moves = 0;  // Address changes.
   std::uint64_t life = 0;   // Tells what an earlier life scheduled from what this one did.

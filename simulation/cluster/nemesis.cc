@@ -15,6 +15,8 @@ constexpr std::size_t kReplaysMax = 5;
 constexpr Duration kPartsWithin = 20s;  // A dozen changes of each node.
 // In microseconds: what breaks for ever does so while others still catch up from it.
 constexpr std::uint64_t kBreaksWithin = 4'000'000;
+// From this age on, docs/consistency.md promises that a peer with correct clocks notices a rollback.
+constexpr Duration kVisibleRollbackMin = 4s;
 
 }  // namespace
 
@@ -29,11 +31,12 @@ void Nemesis::schedule(const std::vector<Fault>& faults) {
         if (healed_ == 0) begin(fault);
       });
     }
-    if (fault.kind != FaultKind::kRollback && fault.kind != FaultKind::kPutBack) continue;
+    if (fault.kind != FaultKind::kRollback && !restores_memory(fault.kind)) continue;
     // Its copy is as old as the fault is long: taken that much before.
     scheduler_.at(std::max(Time{}, fault.at - fault.lasts), [this, fault] {
       for (const NodeIndex node : fault.nodes) {
-        snapshots_[node] = {cluster_.disk(node).contents(), cluster_.life(node)};
+        snapshots_[node] = {cluster_.disk(node).contents(), cluster_.memory(node), scheduler_.now(),
+                            cluster_.clock(node).at(scheduler_.now())};
       }
     });
   }
@@ -296,7 +299,7 @@ void Nemesis::replace_store(const Fault& fault, NodeIndex node) {
   if (cut_off) cut(across({node}), half, false);
   later(cut_off ? half : 0us, [this, fault, node, half] {
     if (!cluster_.running(node)) return;
-    if (fault.kind == FaultKind::kPutBack) return put_back(fault, node);
+    if (restores_memory(fault.kind)) return put_back(fault, node);
     on_loss_(node);
     cluster_.crash(node, Death::kHost);
     Disk::Contents contents;
@@ -311,17 +314,27 @@ void Nemesis::replace_store(const Fault& fault, NodeIndex node) {
   });
 }
 
-// Its links are gone and it is what it was, ids to come included; then nothing tells it.
+// The node gets no notification. Depending on the hypervisor, both clocks show the time that has
+// passed, or only the wall clock does, or neither does until NTP corrects the wall clock.
 void Nemesis::put_back(const Fault& fault, NodeIndex node) {
   const Snapshot& then = snapshots_[node];
-  if (!then.life) return;
-  ++put_back_;
+  if (!then.memory) return;
+  const Time now = scheduler_.now();
+  const bool stale = fault.kind == FaultKind::kPutBackStale;
+  if (stale || now - then.taken < kVisibleRollbackMin) ++hidden_rollbacks_;
   on_loss_(node);
   coverage_.reach(Mark::kPutBack);
   cluster_.crash(node, Death::kHost);
   cluster_.lose_contents(node, then.contents);
   if (fault.amount % 4 >= 2) cut(across({node}), fault.lasts, false);
-  cluster_.start_again(node, *then.life);
+  NodeClock& clock = cluster_.clock(node);
+  const bool steady_counts = !stale && fault.salt % 2 == 0;
+  clock.set_steady(now, then.clocks.steady + (steady_counts ? now - then.taken : 0us));
+  if (stale) {
+    clock.set_wall(now, then.clocks.wall);
+    later(fault.lasts, [&clock] { clock.correct(); });
+  }
+  cluster_.restore(node, *then.memory);
 }
 
 void Nemesis::begin_node_fault(const Fault& fault, NodeIndex node) {

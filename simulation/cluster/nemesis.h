@@ -49,8 +49,9 @@ class Nemesis {
   }
   // The nodes that never come back right.
   [[nodiscard]] const std::set<NodeIndex>& broken() const { return broken_; }
-  // How often a machine's memory was put back: since then a dot may be two values.
-  [[nodiscard]] std::uint64_t put_back() const { return put_back_; }
+  // Counts the VM rollbacks that a peer's clocks need not reveal. After one, a dot may have two
+  // values. All other VM rollbacks are checked as strictly as a disk rollback.
+  [[nodiscard]] std::uint64_t hidden_rollbacks() const { return hidden_rollbacks_; }
   // Values in these nodes' stores were altered, and may not be healed by the end of a run.
   [[nodiscard]] const std::set<NodeIndex>& damaged() const { return damaged_; }
   // Whether a member's disk keeps what it holds: an altered store may be lost as soon as its
@@ -100,14 +101,16 @@ class Nemesis {
   std::map<NodeIndex, std::pair<Fault, std::uint64_t>> at_joins_;  // By joiner, and its steps left.
   struct Snapshot {
     Disk::Contents contents;
-    std::optional<std::uint64_t> life;  // Cluster::life().
+    std::optional<ProcessMemory> memory;  // Absent if the node was down.
+    Time taken{};
+    crdt::Now clocks;
   };
   std::vector<Snapshot> snapshots_;  // By node: what a rollback or a put-back returns to.
   std::set<NodeIndex> broken_;
   std::set<NodeIndex> damaged_;
   std::set<NodeIndex> lying_;  // Their disks say that they stored what they did not.
   std::uint64_t injected_ = 0;
-  std::uint64_t put_back_ = 0;
+  std::uint64_t hidden_rollbacks_ = 0;
   Time busy_until_{};
   std::uint64_t healed_ = 0;  // How often.
 };

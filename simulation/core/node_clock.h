@@ -1,6 +1,7 @@
 // NodeClock: what one node's two clocks say at a moment of the run.
 //
-// Shape    both drift alike; only the wall clock jumps. The steady one never goes back.
+// Shape    both drift alike; only the wall clock jumps. The steady one goes back only with the
+//          memory of its machine.
 #pragma once
 
 #include "crdt/base/instant.h"
@@ -17,12 +18,12 @@ class NodeClock {
 
   [[nodiscard]] crdt::Now at(Time time) const {
     const Duration passed = time + time * drift_ppm_ / kMillion;
-    return {kSteadyBegins + passed, kRunBegins + passed + jump_};
+    return {kSteadyBegins + passed - steady_lag_, kRunBegins + passed + jump_};
   }
 
   // The first moment at which the steady clock says `instant` or more.
   [[nodiscard]] Time when(crdt::Instant instant) const {
-    const Duration passed = instant - kSteadyBegins;
+    const Duration passed = instant - kSteadyBegins + steady_lag_;
     if (passed <= Duration{}) return Time{};
     return passed * kMillion / (kMillion + drift_ppm_) + Duration(1);
   }
@@ -30,12 +31,17 @@ class NodeClock {
   void jump(Duration by) { jump_ += by; }
   void correct() { jump_ = Duration{}; }
 
+  // Set one clock so that it shows `reading` at `time`.
+  void set_steady(Time time, crdt::Instant reading) { steady_lag_ += at(time).steady - reading; }
+  void set_wall(Time time, crdt::WallTime reading) { jump_ += reading - at(time).wall; }
+
  private:
   static constexpr std::int64_t kMillion = 1'000'000;
   static constexpr crdt::Instant kSteadyBegins{std::chrono::seconds(100)};
 
   std::int64_t drift_ppm_;
   Duration jump_{};
+  Duration steady_lag_{};
 };
 
 }  // namespace simulation

@@ -129,8 +129,8 @@ class Responders {
 }  // namespace
 
 bool suits_incidents(FaultKind kind) {
-  return kind != FaultKind::kBroken && kind != FaultKind::kPutBack &&
-         kind != FaultKind::kFlipStored && kind != FaultKind::kFarClock;
+  return kind != FaultKind::kBroken && !restores_memory(kind) && kind != FaultKind::kFlipStored &&
+         kind != FaultKind::kFarClock;
 }
 
 void add_incidents_by_chance(Options& options) {

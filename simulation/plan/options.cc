@@ -33,6 +33,8 @@ const std::vector<FaultInfo> kAll{
     {FaultKind::kWipe, "wipe", "{nodes} come back with an empty disk", true},
     {FaultKind::kRollback, "rollback", "{nodes} come back with an old copy of their store", true},
     {FaultKind::kClone, "clone", "{nodes} come back with a copy of another's store", true},
+    {FaultKind::kPutBackStale, "put-back-stale",
+     "{nodes} go on as they were some time before, clocks included", false},
     {FaultKind::kPutBack, "put-back", "{nodes} go on as they were some time before", false},
     {FaultKind::kDiskError, "disk-error", "commits of {nodes} fail", true},
     {FaultKind::kReadError, "read-error", "{nodes} cannot read all that they stored", true},
@@ -60,11 +62,12 @@ std::set<FaultKind> default_faults() {
   return kinds;
 }
 
-// Leaves out kMove, which changes every node's configuration.
+// Leaves out kMove, which changes every node's configuration, and kPutBackStale, which can lose data.
 std::set<FaultKind> every_fault() {
   std::set<FaultKind> kinds;
   for (const FaultInfo& info : kAll) kinds.insert(info.kind);
   kinds.erase(FaultKind::kMove);
+  kinds.erase(FaultKind::kPutBackStale);
   return kinds;
 }
 
@@ -213,10 +216,10 @@ void draw_members(Options& options, bool exactly) {
     options.faults.erase(FaultKind::kDuringJoin);
     return;
   }
-  for (const FaultKind kind :
-       {FaultKind::kBroken, FaultKind::kPutBack, FaultKind::kFlipStored, FaultKind::kLies}) {
+  for (const FaultKind kind : {FaultKind::kBroken, FaultKind::kFlipStored, FaultKind::kLies}) {
     options.faults.erase(kind);
   }
+  std::erase_if(options.faults, restores_memory);
   options.keep = 0us;
 }
 
@@ -278,7 +281,7 @@ Options draw_options(const Options& asked, bool exactly) {
   draw_members(options, exactly);
   if (asked.faults == default_faults() && !exactly) add_rare_faults(options);
   // Where first peers know nothing of it, nothing but a comparison finds what was minted twice.
-  if (options.faults.contains(FaultKind::kPutBack)) {
+  if (std::ranges::any_of(options.faults, restores_memory)) {
     options.walk_after = 30s;
     options.compare_every = 1min;
   }

@@ -33,15 +33,16 @@ enum class FaultKind {
   kLies,      // A member adds to its words what no honest one says (simulation/run/liars.h).
   kReplay,    // Recorded bytes are sent again, in the same connection and in a new one.
   // Nodes.
-  kCrash,      // The process dies at some store operation; its host says so to the others.
-  kPowerLoss,  // The whole host goes: nobody is told.
-  kAllDown,    // All at once.
-  kMove,       // It restarts on a new address. Only runs that name this fault have seeds.
-  kPause,      // It stops, and goes on as if nothing had been.
-  kWipe,       // It comes back under its name with an empty disk.
-  kRollback,   // It comes back with an older copy of its store.
-  kClone,      // It comes back with a copy of another node's store.
-  kPutBack,    // Its machine's memory and disk are put back, and it never knows.
+  kCrash,         // The process dies at some store operation; its host says so to the others.
+  kPowerLoss,     // The whole host goes: nobody is told.
+  kAllDown,       // All at once.
+  kMove,          // It restarts on a new address. Only runs that name this fault have seeds.
+  kPause,         // It stops, and goes on as if nothing had been.
+  kWipe,          // It comes back under its name with an empty disk.
+  kRollback,      // It comes back with an older copy of its store.
+  kClone,         // It comes back with a copy of another node's store.
+  kPutBackStale,  // Like kPutBack, but its wall clock is corrected only later. Can lose data.
+  kPutBack,       // Its machine's memory and disk return to a snapshot.
   // Disks.
   kDiskError,  // Commits fail, and do not say what they left.
   kReadError,  // Reads fail, and the store knows of it.
@@ -77,6 +78,11 @@ enum class FaultKind {
 // Whether it stops its nodes and leaves them their disks.
 [[nodiscard]] inline bool crashes_nodes(FaultKind kind) {
   return kind == FaultKind::kCrash || kind == FaultKind::kPowerLoss || kind == FaultKind::kAllDown;
+}
+
+// Whether it resumes its nodes from a VM memory snapshot.
+[[nodiscard]] inline bool restores_memory(FaultKind kind) {
+  return kind == FaultKind::kPutBack || kind == FaultKind::kPutBackStale;
 }
 
 struct FaultInfo {

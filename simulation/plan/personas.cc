@@ -154,8 +154,7 @@ void reuse_pictures(const Options& options, const std::vector<Fault>& faults,
 }  // namespace
 
 bool suits_personas(FaultKind kind) {
-  return kind != FaultKind::kBroken && kind != FaultKind::kPutBack &&
-         kind != FaultKind::kFlipStored;
+  return kind != FaultKind::kBroken && !restores_memory(kind) && kind != FaultKind::kFlipStored;
 }
 
 void add_personas_by_chance(Options& options) {

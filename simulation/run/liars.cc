@@ -13,9 +13,7 @@ namespace {
 constexpr std::uint64_t kFramesALie = 8;
 
 // By its memory or its clock.
-bool misleads(FaultKind kind) {
-  return kind == FaultKind::kPutBack || kind == FaultKind::kFarClock;
-}
+bool misleads(FaultKind kind) { return restores_memory(kind) || kind == FaultKind::kFarClock; }
 
 }  // namespace
 

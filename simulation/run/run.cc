@@ -160,11 +160,11 @@ class Runner {
         fail("bounds", "nobody is woken again and again for nothing", cluster_.restless());
       }
       // A comparison heals it, and so hides whatever made it.
-      const bool sound = nemesis_.damaged().empty() && nemesis_.put_back() == 0;
+      const bool sound = nemesis_.damaged().empty() && nemesis_.hidden_rollbacks() == 0;
       if (!cluster_.united().empty() && sound) {
         fail("safety", "two states have two vectors", cluster_.united());
       }
-      if (!cluster_.went_back().empty() && nemesis_.put_back() == 0) {
+      if (!cluster_.went_back().empty() && nemesis_.hidden_rollbacks() == 0) {
         fail("safety", "nobody takes itself for put back who was not", cluster_.went_back());
       }
     }
@@ -192,7 +192,7 @@ class Runner {
   void converge() {
     const Time begin = scheduler_.now();
     while (good() && !(unlinked(cluster_, core()).empty() && equal(cluster_, core()))) {
-      if (scheduler_.now() - begin > (nemesis_.put_back() > 0 ? kHealMax : kConvergeMax)) {
+      if (scheduler_.now() - begin > (nemesis_.hidden_rollbacks() > 0 ? kHealMax : kConvergeMax)) {
         return fail("liveness", "after healing all peers become equal",
                     differences(cluster_, core()));
       }
@@ -208,7 +208,8 @@ class Runner {
   }
 
   void check_audit_log() {
-    const auto wrong = operators_.audit_ledger().check(cluster_, core(), nemesis_.put_back() == 0);
+    const auto wrong =
+        operators_.audit_ledger().check(cluster_, core(), nemesis_.hidden_rollbacks() == 0);
     if (wrong) fail("safety", "every audited change has one entry on every peer", *wrong);
   }
 
@@ -356,7 +357,7 @@ class Runner {
   }
 
   void on_loss(NodeIndex node) {
-    if (nemesis_.put_back() > 0) oracle_.reminted();
+    if (nemesis_.hidden_rollbacks() > 0) oracle_.reminted();
     std::vector<Outline> others = operators_.files_to_import();
     for (NodeIndex other = 0; other < cluster_.size(); ++other) {
       if (other != node && nemesis_.keeps(other)) others.push_back(readable(other, outline_of));

@@ -3,6 +3,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <nlohmann/json.hpp>
+
 #include "node/engine/memory_store.h"
 #include "simulation/disk/store_front.h"
 #include "slack/inbound/signature.h"
@@ -142,6 +144,7 @@ class DriverTest : public testing::Test {
   MemoryStore memory;
   LoudStore loud_store{memory, call_log};
   LoudPerformer performer{call_log};
+  node::RollbackDetector detector{now};
   std::unique_ptr<Driver> driver;
   std::uint64_t exchanges = 0;
 };
@@ -418,6 +421,43 @@ TEST_F(DriverTest, AFullQueueRefusesWorkButHearsWhatIsGone) {
   EXPECT_FALSE(driver->submit(node::LinkBytes{{1}, "x"}));
   EXPECT_TRUE(driver->submit(node::LinkClosed{{1}, "gone"}));
   EXPECT_TRUE(driver->submit(node::HttpGone{{1}}));
+}
+
+TEST_F(DriverTest, AfterAGapTheNextWriteUsesAReplicaIdFromFreshEntropy) {
+  start();
+  driver->guard_against_rollback(detector, [] { return crdt::Rng::Seed{9}; });
+  pass(1min);
+  submit(command("add+one"));
+  submit(status());
+  driver->run_batch(now);
+  EXPECT_THAT(call_log, ElementsAre("drop links", "drop exchanges below 1", "committed",
+                                    "committed", "reply 2", "reply 1"));
+
+  Driver seeded(memory, performer, config(), crdt::Rng::Seed{9}, now);
+  ASSERT_TRUE(seeded.submit(status()));
+  seeded.run_batch(now);
+  const auto id_in = [](const HttpReply& reply) {
+    return nlohmann::json::parse(reply.body).at("replica");
+  };
+  EXPECT_EQ(id_in(performer.replies.front()), id_in(performer.replies.back()));
+}
+
+TEST_F(DriverTest, ARequestFromSlacksFutureIsCommittedOnlyInANewEpoch) {
+  now.wall -= 1min;
+  detector = node::RollbackDetector(now);
+  start();
+  driver->guard_against_rollback(detector, [] { return crdt::Rng::Seed{9}; });
+  HttpRequest forged = command("add+forged");
+  forged.body += "x";
+  submit(forged);
+  driver->run_batch(now);
+  EXPECT_THAT(std::exchange(call_log, {}), ElementsAre("committed", "reply 1"));
+
+  submit(command("add+one"));
+  while (!driver->idle()) driver->run_batch(now);
+  EXPECT_THAT(call_log, ElementsAre("aborted", "drop links", "drop exchanges below 2", "committed",
+                                    "committed", "reply 2"));
+  EXPECT_THAT(list(), HasSubstr("one"));
 }
 
 TEST_F(DriverTest, DoesNothingWhenIdle) {

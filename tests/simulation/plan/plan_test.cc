@@ -96,6 +96,7 @@ TEST(Plan, DrawsEveryFaultInSomeSeedAndLeavesEveryFaultOutInAnother) {
   std::set<FaultKind> all, drawn, left_out;
   for (const FaultInfo& info : all_faults()) all.insert(info.kind);
   all.erase(FaultKind::kMove);  // Only on request.
+  all.erase(FaultKind::kPutBackStale);
   for (std::uint64_t seed = 1; seed <= 60; ++seed) {
     const Options options = draw_options(usual(seed), false);
     for (const FaultKind kind : all) {
