@@ -107,15 +107,12 @@ void expect_valid_run(const simulation::Plan& plan) {
 }
 
 // The salt of a fault decides whether the monotonic clock jumps too, so both cases are run.
-void expect_no_loss(std::string_view text,
-                    simulation::FaultKind kind = simulation::FaultKind::kPutBack) {
+void expect_no_loss(std::string_view text) {
   auto plan = simulation::parse_plan(text);
   ASSERT_TRUE(plan) << plan.error().message;
   for (int pass = 0; pass < 2; ++pass) {
     for (simulation::Fault& fault : plan->faults) {
-      if (!simulation::restores_memory(fault.kind)) continue;
-      fault.kind = kind;
-      fault.salt += pass;
+      if (simulation::restores_memory(fault.kind)) fault.salt += pass;
     }
     expect_valid_run(*plan);
   }
@@ -127,9 +124,33 @@ TEST(VmRollback, Seed8LosesNoAcknowledgedTask) { expect_no_loss(kRollbackSeed8);
 
 TEST(VmRollback, Seed34LosesNoAcknowledgedTask) { expect_no_loss(kRollbackSeed34); }
 
-TEST(VmRollback, SlacksTimestampsRevealWhatTheClocksDoNot) {
-  expect_no_loss(kRollbackSeed8, simulation::FaultKind::kPutBackStale);
-  expect_no_loss(kRollbackSeed34, simulation::FaultKind::kPutBackStale);
+// Peer a returns from 0:25 to 0:15, clocks included, and gets job 3 at 0:26. Its disk is wiped
+// after it has had time to replicate that task. `signed_at` is when the user typed the command.
+simulation::Plan stale_clock_plan(simulation::Time signed_at) {
+  simulation::Plan plan = *simulation::parse_plan(
+      "options seed=1 nodes=3 length_us=60000000 walk_after_us=30000000 compare_every_us=60000000 "
+      "resigned_percent=0 faults=crash,put-back-stale\n"
+      "0:05.000000 command trigger=1 user=U1 channel=C1 to=a doubles= text=add job 1 of C1\n"
+      "0:20.000000 command trigger=2 user=U1 channel=C1 to=a doubles= text=add job 2 of C1\n"
+      "0:25.000000 fault put-back-stale for=0:10.000000 nodes=a amount=2 salt=0\n"
+      "0:26.000000 command trigger=3 user=U1 channel=C1 to=a doubles= text=add job 3 of C1\n"
+      "0:28.000000 fault crash for=0:04.000000 nodes=a amount=0 salt=0\n"
+      "0:50.000000 fault wipe for=0:04.000000 nodes=a amount=0 salt=0\n");
+  simulation::Command& last = plan.commands.back();
+  last.attempts.front().after = last.at - signed_at;
+  last.at = signed_at;
+  return plan;
+}
+
+TEST(VmRollback, SlacksTimestampRevealsWhatTheClocksHide) {
+  expect_valid_run(stale_clock_plan(std::chrono::seconds(26)));
+}
+
+// The limit that docs/consistency.md states. The checker must keep reporting it.
+TEST(VmRollback, ADelayedRequestGivesNoSignal) {
+  const simulation::Report report = simulation::run(stale_clock_plan(std::chrono::seconds(14)), {});
+  ASSERT_TRUE(report.failure);
+  EXPECT_EQ(report.failure->property, "no acknowledged change is lost");
 }
 
 // Each of 33 faults can give the boards of 164 channels another owner.
