@@ -1,6 +1,7 @@
 #include "node/engine/memory_store.h"
 
-#include <iterator>
+#include <algorithm>
+#include <cstddef>
 #include <limits>
 
 #include "crdt/base/check.h"
@@ -16,7 +17,7 @@ crdt::Transaction& MemoryStore::begin() {
 
 boost::system::result<void, CommitError> MemoryStore::commit() {
   CHECK(open_);
-  const bool wrote = !open_undo_.empty();
+  const bool wrote = transaction_wrote();
   std::optional<CommitFailure> failure = std::exchange(fail_next_, std::nullopt);
   if (!failure && fail_reads_) failure = CommitFailure::kIo;
   if (!failure && wrote) {
@@ -31,10 +32,10 @@ boost::system::result<void, CommitError> MemoryStore::commit() {
                                                                       : "I/O error (injected)");
   }
   open_ = false;
-  if (!lose_syncs_) {
-    unsynced_undo_.clear();
+  if (lose_syncs_) {
+    unsynced_.push_back(std::exchange(open_undo_, {}));
   } else {
-    std::move(open_undo_.begin(), open_undo_.end(), std::back_inserter(unsynced_undo_));
+    sync();
   }
   open_undo_.clear();
   if (wrote) ++commits_;
@@ -52,9 +53,26 @@ void MemoryStore::abort() {
   take_back(open_undo_);
 }
 
-void MemoryStore::crash() {
+void MemoryStore::crash(std::uint64_t kept_percent) {
   if (open_) abort();
-  take_back(unsynced_undo_);
+  const std::size_t kept = unsynced_.size() * kept_percent / 100;
+  for (; unsynced_.size() > kept; unsynced_.pop_back()) take_back(unsynced_.back());
+  sync();
+}
+
+void MemoryStore::flip_bit(crdt::BytesView key, std::uint64_t bit) {
+  const auto row = map_.find(key);
+  CHECK(!open_ && row != map_.end());
+  char& byte = row->second.at(bit / 8);
+  byte = static_cast<char>(byte ^ 1 << bit % 8);
+}
+
+void MemoryStore::replace(Contents contents) {
+  CHECK(!open_);
+  map_ = std::move(contents);
+  sync();
+  bytes_ = 0;
+  for (const auto& [key, value] : map_) bytes_ += key.size() + value.size();
 }
 
 StoreSize MemoryStore::size() const {
@@ -89,14 +107,14 @@ std::optional<crdt::BytesView> MemoryStore::get(crdt::BytesView key) {
 void MemoryStore::put(crdt::BytesView key, crdt::BytesView value) {
   CHECK(open_);
   check_store_key(key);
-  const auto found = map_.find(key);
+  const auto found = map_.lower_bound(key);
   // By value: `value` may be a view into what it replaces.
   crdt::Bytes fresh(value);
   bytes_ += fresh.size();
-  if (found == map_.end()) {
+  if (found == map_.end() || found->first != key) {
     bytes_ += key.size();
     open_undo_.emplace_back(key, std::nullopt);
-    map_.emplace(key, std::move(fresh));
+    map_.emplace_hint(found, open_undo_.back().first, std::move(fresh));
     return;
   }
   bytes_ -= found->second.size();
@@ -117,8 +135,8 @@ void MemoryStore::scan(crdt::BytesView from, crdt::BytesView to,
                        const std::function<bool(crdt::BytesView, crdt::BytesView)>& visit) {
   CHECK(open_);
   if (fail_reads_) return;
-  for (auto at = map_.lower_bound(from); at != map_.end(); ++at) {
-    if (!to.empty() && at->first >= to) return;
+  const auto end = to.empty() ? map_.end() : map_.lower_bound(std::max(from, to));
+  for (auto at = map_.lower_bound(from); at != end; ++at) {
     if (!visit(at->first, at->second)) return;
   }
 }

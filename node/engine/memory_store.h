@@ -1,13 +1,13 @@
-// MemoryStore: a Store in memory that fails and forgets on request, for tests and simulation.
+// A Store in memory with fault injection, for tests, benchmarks and the simulator.
 //
-// Shape    one ordered map, plus a list of how to take back what was not synced. commit() applies
-//          and syncs; crash() takes back every commit whose sync was lost, newest first.
-// Laws     after commit() without faults, crash() changes nothing. A later sync covers earlier
-//          commits whose own was lost, as fsync does.
-// Size     bounded by what is put; the take-back list grows only while syncs are lost.
+// It is one ordered map, with undo records for the open transaction and for unsynced commits.
+// Without injected faults, crash() keeps every commit.
 #pragma once
 
-#include <map>
+#include <absl/container/btree_map.h>
+
+#include <cstdint>
+#include <functional>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -18,6 +18,8 @@ namespace node {
 
 class MemoryStore final : public Store, private crdt::Transaction {
  public:
+  using Contents = absl::btree_map<crdt::Bytes, crdt::Bytes, std::less<>>;
+
   crdt::Transaction& begin() override;
   [[nodiscard]] boost::system::result<void, CommitError> commit() override;
   void abort() override;
@@ -25,21 +27,28 @@ class MemoryStore final : public Store, private crdt::Transaction {
   [[nodiscard]] bool sound() const override { return !fail_reads_; }
   [[nodiscard]] std::optional<CommitError> refusal() const override;
 
-  // Faults. A failing commit stores nothing; a full disk refuses only commits that wrote something.
+  // A failed commit stores nothing.
   void fail_next_commit(CommitFailure failure) { fail_next_ = failure; }
+  // A full disk refuses only commits that write.
   void set_disk_full(bool full) { disk_full_ = full; }
+  // While set, commits stay unsynced. The next synced commit, or sync(), covers them.
   void set_lose_syncs(bool lose) { lose_syncs_ = lose; }
-  // Reads find nothing, and the store knows that it should not be so.
+  void sync() { unsynced_.clear(); }
+  // While set, reads find nothing, sound() is false and commits fail.
   void set_fail_reads(bool fail) { fail_reads_ = fail; }
+  // Simulates a power loss. Undoes the open transaction, and all but the oldest `kept_percent` of
+  // the unsynced commits.
+  void crash(std::uint64_t kept_percent = 0);
+  // These two change the data outside a transaction. REQUIRES no open transaction.
+  void flip_bit(crdt::BytesView key, std::uint64_t bit);
+  void replace(Contents contents);
 
-  // The power went: an open transaction and all commits that no sync covers are gone.
-  void crash();
-
-  [[nodiscard]] std::uint64_t commits() const { return commits_; }  // That wrote and succeeded.
+  // The number of successful commits that wrote.
+  [[nodiscard]] std::uint64_t commits() const { return commits_; }
   [[nodiscard]] bool in_transaction() const { return open_; }
-  [[nodiscard]] const std::map<crdt::Bytes, crdt::Bytes, std::less<>>& contents() const {
-    return map_;
-  }
+  [[nodiscard]] bool transaction_wrote() const { return !open_undo_.empty(); }
+  // A write invalidates all iterators and references.
+  [[nodiscard]] const Contents& contents() const { return map_; }
 
  private:
   using Undo = std::vector<std::pair<crdt::Bytes, std::optional<crdt::Bytes>>>;
@@ -53,15 +62,15 @@ class MemoryStore final : public Store, private crdt::Transaction {
 
   void take_back(Undo& undo);
 
-  std::map<crdt::Bytes, crdt::Bytes, std::less<>> map_;
-  Undo open_undo_;      // Of the open transaction.
-  Undo unsynced_undo_;  // Of commits that a crash forgets.
+  Contents map_;
+  Undo open_undo_;
+  std::vector<Undo> unsynced_;  // One for each commit, oldest first.
   bool open_ = false;
   std::optional<CommitFailure> fail_next_;
   bool disk_full_ = false;
   bool lose_syncs_ = false;
   bool fail_reads_ = false;
-  std::uint64_t bytes_ = 0;  // Keys and values.
+  std::uint64_t bytes_ = 0;  // Of all keys and values.
   std::uint64_t commits_ = 0;
 };
 

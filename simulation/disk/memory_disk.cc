@@ -1,6 +1,6 @@
 #include "simulation/disk/memory_disk.h"
 
-#include <algorithm>
+#include <cstddef>
 #include <iterator>
 
 #include "crdt/base/check.h"
@@ -8,15 +8,6 @@
 #include "simulation/disk/store_front.h"
 
 namespace simulation {
-namespace {
-
-constexpr std::size_t kKeyBytesMax = 511;  // As LMDB takes them.
-
-void check_key(crdt::BytesView key) {
-  CHECK(!key.empty() && key.size() <= kKeyBytesMax && key.front() != '\0');
-}
-
-}  // namespace
 
 std::unique_ptr<node::Store> MemoryDisk::open() {
   return wrap_ ? wrap_(*this) : std::make_unique<StoreFront>(*this);
@@ -27,20 +18,18 @@ void MemoryDisk::tick(Moment moment) {
 }
 
 crdt::Transaction& MemoryDisk::begin() {
-  CHECK(!open_);
   tick(Moment::kOperation);
-  open_ = true;
+  txn_ = &rows_.begin();
   sound_ = true;
   return *this;
 }
 
 boost::system::result<void, node::CommitError> MemoryDisk::commit() {
-  CHECK(open_);
   if (!sound_) {
     abort();
     return node::CommitError(node::CommitFailure::kIo, "a read failed (simulated)");
   }
-  const bool wrote = !open_undo_.empty();
+  const bool wrote = rows_.transaction_wrote();
   if (wrote) tick(Moment::kBeforeCommit);
   if (auto refused = refusal(); wrote && refused) {
     abort();
@@ -62,139 +51,70 @@ std::optional<node::CommitError> MemoryDisk::refusal() const {
 }
 
 void MemoryDisk::keep_writes() {
-  open_ = false;
-  if (!open_undo_.empty()) count_write();
-  if (lying_) {
-    unsynced_.push_back(std::exchange(open_undo_, {}));
-  }
-  open_undo_.clear();
+  if (rows_.transaction_wrote()) count_write();
+  const auto committed = rows_.commit();
+  CHECK(committed.has_value());  // This class injects all commit failures itself.
 }
 
-void MemoryDisk::abort() {
-  CHECK(open_);
-  open_ = false;
-  take_back(open_undo_);
-}
+void MemoryDisk::abort() { rows_.abort(); }
 
-node::StoreSize MemoryDisk::size() const { return {bytes_, full() ? 0 : kFreeBytes}; }
+node::StoreSize MemoryDisk::size() const { return {bytes(), full() ? 0 : kFreeBytes}; }
 
 void MemoryDisk::set_lying(bool lying, std::uint64_t kept_percent) {
-  lying_ = lying;
+  rows_.set_lose_syncs(lying);
   kept_percent_ = kept_percent;
-  if (!lying) unsynced_.clear();
+  if (!lying) rows_.sync();
 }
 
 void MemoryDisk::end_process() {
-  if (open_) abort();
+  if (rows_.in_transaction()) abort();
   Disk::end_process();
 }
 
 void MemoryDisk::recover() {
   end_process();
-  const std::size_t kept = unsynced_.size() * kept_percent_ / 100;
-  for (; unsynced_.size() > kept; unsynced_.pop_back()) take_back(unsynced_.back());
-  unsynced_.clear();
+  rows_.crash(kept_percent_);
 }
 
 bool MemoryDisk::flip_bit(crdt::Rng& rng) {
-  CHECK(!open_);
-  const auto journal = map_.lower_bound(crdt::Bytes(node::WriteBehind::kFirstKey));
-  const auto rows = static_cast<std::uint64_t>(std::distance(map_.begin(), journal));
+  const Contents& all = rows_.contents();
+  const auto journal = all.lower_bound(node::WriteBehind::kFirstKey);
+  const auto rows = static_cast<std::uint64_t>(std::distance(all.begin(), journal));
   if (rows == 0) return false;
-  const auto row = std::next(map_.begin(), static_cast<std::ptrdiff_t>(rng.below(rows)));
-  if (row->second.empty()) return false;
-  const std::uint64_t bit = rng.below(row->second.size() * 8);
-  row->second[bit / 8] = static_cast<char>(row->second[bit / 8] ^ 1 << bit % 8);
+  const auto& [key, value] = *std::next(all.begin(), static_cast<std::ptrdiff_t>(rng.below(rows)));
+  if (value.empty()) return false;
+  rows_.flip_bit(key, rng.below(value.size() * 8));
   return true;
 }
 
-void MemoryDisk::replace(Contents contents) {
-  CHECK(!open_);
-  map_ = std::move(contents);
-  unsynced_.clear();
-  bytes_ = 0;
-  for (const auto& [key, value] : map_) bytes_ += key.size() + value.size();
-}
-
-void MemoryDisk::take_back(Undo& undo) {
-  for (auto entry = undo.rbegin(); entry != undo.rend(); ++entry) {
-    auto& [key, old] = *entry;
-    const auto found = map_.find(key);
-    if (found != map_.end()) {
-      bytes_ -= key.size() + found->second.size();
-      if (!old) map_.erase(found);
-    }
-    if (!old) continue;
-    bytes_ += key.size() + old->size();
-    map_.insert_or_assign(key, std::move(*old));
-  }
-  undo.clear();
-}
-
 bool MemoryDisk::read_fails() {
+  tick(Moment::kOperation);
   if (!misreads()) return false;
   sound_ = false;
   return true;
 }
 
 std::optional<crdt::BytesView> MemoryDisk::get(crdt::BytesView key) {
-  CHECK(open_);
-  check_key(key);
-  tick(Moment::kOperation);
-  if (read_fails()) return std::nullopt;
-  const auto found = map_.find(key);
-  if (found == map_.end()) return std::nullopt;
-  return crdt::BytesView(found->second);
+  return read_fails() ? std::nullopt : txn_->get(key);
 }
 
 void MemoryDisk::put(crdt::BytesView key, crdt::BytesView value) {
-  CHECK(open_);
-  check_key(key);
   tick(Moment::kOperation);
-  crdt::Bytes fresh(value);  // First: `value` may be a view into what it replaces.
-  bytes_ += fresh.size();
-  const auto found = map_.lower_bound(key);
-  if (found == map_.end() || found->first != key) {
-    bytes_ += key.size();
-    open_undo_.emplace_back(key, std::nullopt);
-    map_.emplace_hint(found, key, std::move(fresh));
-    return;
-  }
-  bytes_ -= found->second.size();
-  open_undo_.emplace_back(key, std::exchange(found->second, std::move(fresh)));
+  txn_->put(key, value);
 }
 
 void MemoryDisk::erase(crdt::BytesView key) {
-  CHECK(open_);
-  check_key(key);
   tick(Moment::kOperation);
-  const auto found = map_.find(key);
-  if (found == map_.end()) return;
-  bytes_ -= found->first.size() + found->second.size();
-  open_undo_.emplace_back(found->first, std::move(found->second));
-  map_.erase(found);
+  txn_->erase(key);
 }
 
 void MemoryDisk::scan(crdt::BytesView from, crdt::BytesView to,
                       const std::function<bool(crdt::BytesView, crdt::BytesView)>& visit) {
-  CHECK(open_);
-  tick(Moment::kOperation);
-  if (read_fails()) return;
-  const auto end = to.empty() ? map_.end() : map_.lower_bound(std::max(from, to));
-  for (auto at = map_.lower_bound(from); at != end; ++at) {
-    if (!visit(at->first, at->second)) return;
-  }
+  if (!read_fails()) txn_->scan(from, to, visit);
 }
 
 std::optional<crdt::Bytes> MemoryDisk::last_key(crdt::BytesView from, crdt::BytesView to) {
-  CHECK(open_);
-  tick(Moment::kOperation);
-  if (read_fails()) return std::nullopt;
-  auto at = to.empty() ? map_.end() : map_.lower_bound(to);
-  if (at == map_.begin()) return std::nullopt;
-  --at;
-  if (at->first < from) return std::nullopt;
-  return at->first;
+  return read_fails() ? std::nullopt : txn_->last_key(from, to);
 }
 
 }  // namespace simulation

@@ -1,6 +1,4 @@
-// MemoryDisk: a Disk in memory, which is itself the store: whole commits are there or not.
-//
-// Shape    one ordered map and a list of how to take back the open transaction.
+// A Disk in memory: a node::MemoryStore with the simulator's scheduled faults. Commits are atomic.
 #pragma once
 
 #include <cstdint>
@@ -8,8 +6,8 @@
 #include <memory>
 #include <optional>
 #include <utility>
-#include <vector>
 
+#include "node/engine/memory_store.h"
 #include "simulation/disk/disk.h"
 
 namespace simulation {
@@ -37,13 +35,11 @@ class MemoryDisk final : public Disk, public node::Store, private crdt::Transact
   void recover() override;
   void set_lying(bool lying, std::uint64_t kept_percent = 0) override;
   bool flip_bit(crdt::Rng& rng) override;
-  [[nodiscard]] Contents contents() const override { return map_; }
-  void replace(Contents contents) override;
-  [[nodiscard]] std::uint64_t bytes() const override { return bytes_; }
+  [[nodiscard]] Contents contents() const override { return rows_.contents(); }
+  void replace(Contents contents) override { rows_.replace(std::move(contents)); }
+  [[nodiscard]] std::uint64_t bytes() const override { return rows_.size().used_bytes; }
 
  private:
-  using Undo = std::vector<std::pair<crdt::Bytes, std::optional<crdt::Bytes>>>;
-
   std::optional<crdt::BytesView> get(crdt::BytesView key) override;
   void put(crdt::BytesView key, crdt::BytesView value) override;
   void erase(crdt::BytesView key) override;
@@ -54,17 +50,12 @@ class MemoryDisk final : public Disk, public node::Store, private crdt::Transact
   [[nodiscard]] bool read_fails();
   void tick(Moment moment);
   void keep_writes();
-  void take_back(Undo& undo);
 
   WrapStore wrap_;
-  Contents map_;
-  Undo open_undo_;
-  std::vector<Undo> unsynced_;  // By commit: what a lying disk did not store.
+  node::MemoryStore rows_;
+  crdt::Transaction* txn_ = nullptr;  // The transaction of rows_.
   std::uint64_t kept_percent_ = 0;
-  bool open_ = false;
-  bool lying_ = false;
   bool sound_ = true;  // No read of the open transaction has failed.
-  std::uint64_t bytes_ = 0;
 };
 
 }  // namespace simulation

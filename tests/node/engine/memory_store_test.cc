@@ -42,6 +42,16 @@ TEST(MemoryStore, ACrashForgetsCommitsWhoseSyncWasLost) {
   EXPECT_EQ(get(store, "gone"), "1");
 }
 
+TEST(MemoryStore, ACrashCanKeepTheOldestUnsyncedCommits) {
+  MemoryStore store;
+  store.set_lose_syncs(true);
+  for (const char* value : {"1", "2", "3", "4"}) put(store, "k", value);
+  store.crash(50);
+  EXPECT_EQ(get(store, "k"), "2");
+  store.crash();
+  EXPECT_EQ(get(store, "k"), "2");
+}
+
 TEST(MemoryStore, ALaterSyncCoversEarlierCommits) {
   MemoryStore store;
   store.set_lose_syncs(true);

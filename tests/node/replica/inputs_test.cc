@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 constexpr std::string_view kSecret = "secret";
 constexpr std::chrono::seconds kSigned{1'790'000'000};
 
-using Contents = std::map<crdt::Bytes, crdt::Bytes, std::less<>>;
+using Contents = node::MemoryStore::Contents;
 
 node::HttpRequest signed_add() {
   node::HttpRequest request;

@@ -361,7 +361,7 @@ class BadInput : public testing::Test {
   }
 
   ReplicaCluster cluster{1, 5};
-  std::map<crdt::Bytes, crdt::Bytes, std::less<>> before;
+  node::MemoryStore::Contents before;
 };
 
 constexpr const char* kForm = "application/x-www-form-urlencoded";
