@@ -78,6 +78,19 @@ bool follows(const std::optional<Page>& page, const Journal::Place& next, bool b
   return true;
 }
 
+// Returns the rows that replaying `intact` does not produce. The first row is always included,
+// because earlier releases cannot read a batch of several pages that has no rows.
+Journal::Batch missing_rows(Memtable& rows, const Memtable& intact) {
+  Journal::Batch batch;
+  for (const Memtable::Row* row : rows.in_order()) {
+    const Memtable::Row* held = intact.find(row->key());
+    if (batch.pages() == 0 || held == nullptr || held->value() != row->value()) {
+      batch.add(row->key(), row->value());
+    }
+  }
+  return batch;
+}
+
 // Reads pages one after another, many at a time.
 class PageReader {
  public:
@@ -132,29 +145,72 @@ crdt::Result<void> Journal::replay(const Place& begin, const Visit& visit) {
   forget();
   begin_ = end_ = begin;
   if (const auto opened = storage_.open(begin.identity); !opened) return opened;
+  const auto next = read_batches(visit);
+  if (!next) return next.error();
+  const auto behind = is_damaged();
+  if (!behind) return behind.error();
+  if (!*behind) return {};
+  if (!storage_.shared()) return damaged();
+  // The owner may have appended or repaired the missing page in the meantime.
+  const auto page = PageReader(storage_).read(next->seq);
+  if (!page) return page.error();
+  if (!follows(*page, *next, *next == end_)) return damaged();
+  const auto rest = read_batches(visit);
+  if (!rest) return rest.error();
+  return {};
+}
+
+crdt::Result<Journal::Place> Journal::read_batches(const Visit& visit) {
   PageReader reader(storage_);
   crdt::Bytes batch;
-  Place next = begin;
-  while (next.seq - begin.seq < storage_.pages()) {
+  Place next = end_;
+  while (next.seq - begin_.seq < storage_.pages()) {
     const auto page = reader.read(next.seq);
     if (!page) return page.error();
-    if (!follows(*page, next, batch.empty())) break;
+    if (!follows(*page, next, next == end_)) break;
     batch += (*page)->payload;
     next = {next.identity, next.seq + 1, (*page)->checksum};
     if (!(*page)->ends()) continue;
     if (!visit_batch(std::exchange(batch, {}), visit)) return damaged();
     end_ = next;
   }
-  const auto behind = is_damaged();
-  if (!behind) return behind.error();
-  if (!*behind) return {};
-  if (storage_.shared()) {
-    // Its writer goes on, and may have come to this page only now: then all before it were whole.
-    const auto page = PageReader(storage_).read(next.seq);
-    if (!page) return page.error();
-    if (follows(*page, next, batch.empty())) return {};
-  }
-  return damaged();
+  return next;
+}
+
+crdt::Result<void> Journal::repair(const Place& begin, const Place& end, Memtable& rows) {
+  forget();
+  begin_ = end_ = begin;
+  crdt::Result<void> repaired = storage_.open(begin.identity);
+  if (repaired) repaired = rewrite_until(end.seq, rows);
+  if (!repaired) end_ = end;
+  return repaired;
+}
+
+crdt::Result<void> Journal::rewrite_until(std::uint64_t end_seq, Memtable& rows) {
+  Memtable intact;
+  const auto read = read_batches(
+      [&](crdt::BytesView key, std::optional<crdt::BytesView> value) { intact.set(key, value); });
+  if (!read) return read.error();
+  const auto detectable = is_damaged();
+  if (!detectable) return detectable.error();
+  if (end_.seq >= end_seq) return *detectable ? damaged() : crdt::Result<void>();
+
+  // The batch covers all old pages, so that none of them can be mistaken for a later batch.
+  const Batch batch = missing_rows(rows, intact);
+  const std::uint64_t count = std::max(batch.pages(), end_seq - end_.seq);
+  if (batch.pages() == 0 || count + (*detectable ? 1 : 0) > room()) return damaged();
+  const std::uint64_t first = end_.seq;
+  const crdt::Bytes pages(lay_out(batch, count));
+  boost::system::result<void, CommitError> written;
+  // An empty batch after the new one keeps a partial rewrite from looking like a torn last batch.
+  if (*detectable) written = write(first + count, lay_out(Batch(), 1));
+  if (*detectable && written) written = storage_.sync();
+  // The first page goes last: a concurrent reader that finds it also finds the others.
+  if (written) written = write(first + 1, crdt::BytesView(pages).substr(kPageBytes));
+  if (written) written = write(first, crdt::BytesView(pages).substr(0, kPageBytes));
+  if (written) written = storage_.sync();
+  if (!written) return crdt::Error(written.error().message);
+  return {};
 }
 
 crdt::Result<bool> Journal::is_sound() const {
@@ -181,18 +237,18 @@ crdt::Result<bool> Journal::is_damaged() const {
   return false;
 }
 
-crdt::BytesView Journal::lay_out(const Batch& batch) {
+crdt::BytesView Journal::lay_out(const Batch& batch, std::uint64_t count) {
   crdt::Bytes& pages = laid_out_;
   if (pages.capacity() > kKeptBytes) crdt::Bytes().swap(pages);
   pages.clear();
-  pages.reserve(batch.pages() * kPageBytes);
+  pages.reserve(count * kPageBytes);
   crdt::BytesView left = batch.bytes_;
   Place next = end_;
-  while (!left.empty()) {
+  for (std::uint64_t page = 0; page < count; ++page) {
     const std::size_t from = pages.size();
     const crdt::BytesView payload = left.substr(0, kPayloadBytesMax);
     left.remove_prefix(payload.size());
-    const int flags = (from == 0 ? kBegins : 0) | (left.empty() ? kEnds : 0);
+    const int flags = (page == 0 ? kBegins : 0) | (page + 1 == count ? kEnds : 0);
     pages += crdt::big_endian(next.identity);
     pages += crdt::big_endian(next.seq);
     pages += crdt::big_endian(next.chain);
@@ -211,16 +267,18 @@ crdt::BytesView Journal::lay_out(const Batch& batch) {
 
 boost::system::result<void, CommitError> Journal::append(const Batch& batch) {
   CHECK(batch.pages() <= room());
-  const std::size_t slot = end_.seq % storage_.pages();
-  const crdt::BytesView all = lay_out(batch);
-  const std::size_t before_end = (storage_.pages() - slot) * kPageBytes;
-  if (const auto written = storage_.write(slot, all.substr(0, before_end)); !written) {
-    return written;
-  }
-  if (all.size() > before_end) {
-    if (const auto written = storage_.write(0, all.substr(before_end)); !written) return written;
-  }
+  const std::uint64_t first = end_.seq;
+  if (const auto written = write(first, lay_out(batch, batch.pages())); !written) return written;
   return storage_.sync();
+}
+
+boost::system::result<void, CommitError> Journal::write(std::uint64_t seq, crdt::BytesView pages) {
+  if (pages.empty()) return {};
+  const std::size_t slot = seq % storage_.pages();
+  const std::size_t before_end = (storage_.pages() - slot) * kPageBytes;
+  const auto written = storage_.write(slot, pages.substr(0, before_end));
+  if (!written || pages.size() <= before_end) return written;
+  return storage_.write(0, pages.substr(before_end));
 }
 
 boost::system::result<void, CommitError> Journal::begin_anew() {

@@ -29,6 +29,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/result.h"
 #include "node/engine/journal_storage.h"
+#include "node/engine/memtable.h"
 
 namespace node {
 
@@ -67,6 +68,15 @@ class Journal {
   // Whether every page still is as it was appended.
   [[nodiscard]] crdt::Result<bool> is_sound() const;
 
+  // Rewrites a corrupt journal in place, without new disk space. [begin, end) are the pages that
+  // were appended, and `rows` is the result of replaying them. After an error the journal covers
+  // [begin, end) and must not be appended to.
+  //
+  // 1. Intact batches before the corruption stay. One batch of missing rows replaces the rest.
+  // 2. Nothing is overwritten after a read error, because the pages may be intact.
+  // 3. After a crash, replay() has the result that it had before the repair, or returns all rows.
+  [[nodiscard]] crdt::Result<void> repair(const Place& begin, const Place& end, Memtable& rows);
+
   // As if nothing was ever read or begun: whose journal it was is none of this store's any more.
   void forget();
 
@@ -95,8 +105,15 @@ class Journal {
   [[nodiscard]] std::uint64_t room() const { return storage_.pages() - pages(); }
 
  private:
-  // Valid until the next call.
-  [[nodiscard]] crdt::BytesView lay_out(const Batch& batch);
+  // Visits the whole batches from end_ on, and advances end_ past them. Returns the place of the
+  // first page that does not continue the journal.
+  [[nodiscard]] crdt::Result<Place> read_batches(const Visit& visit);
+  // Returns the batch as `count` pages that start at end_, and advances end_. The result is valid
+  // until the next call. REQUIRES count >= batch.pages().
+  [[nodiscard]] crdt::BytesView lay_out(const Batch& batch, std::uint64_t count);
+  [[nodiscard]] boost::system::result<void, CommitError> write(std::uint64_t seq,
+                                                               crdt::BytesView pages);
+  [[nodiscard]] crdt::Result<void> rewrite_until(std::uint64_t end_seq, Memtable& rows);
   [[nodiscard]] crdt::Result<bool> is_damaged() const;
 
   JournalStorage& storage_;

@@ -83,9 +83,14 @@ bool Memtable::rises(crdt::BytesView key) const {
 }
 
 Memtable::Row& Memtable::set(crdt::BytesView key, const std::optional<crdt::BytesView>& value) {
+  Row& row = find_or_add(key, value ? value->size() : 0);
+  assign(row, value);
+  return row;
+}
+
+void Memtable::assign(Row& row, const std::optional<crdt::BytesView>& value) {
   const std::size_t size = value ? value->size() : 0;
   CHECK(size <= UINT32_MAX - kAlign);
-  Row& row = insert(key, align(size));
   if (size > row.value_room_) {
     row.value_ = take(align(size));
     row.value_room_ = static_cast<std::uint32_t>(align(size));
@@ -93,11 +98,10 @@ Memtable::Row& Memtable::set(crdt::BytesView key, const std::optional<crdt::Byte
   if (size > 0) std::memmove(row.value_, value->data(), size);
   row.value_size_ = static_cast<std::uint32_t>(size);
   row.gone_ = !value;
-  return row;
 }
 
-// The row of `key`, which is made where there is none.
-Memtable::Row& Memtable::insert(crdt::BytesView key, std::size_t value_room) {
+Memtable::Row& Memtable::find_or_add(crdt::BytesView key, std::size_t value_bytes) {
+  const std::size_t value_room = align(value_bytes);
   Kind& kind = kinds_[kind_of(key)];
   if (kind.rises) {
     if (Row* row = find_rising(kind.rows, key)) return *row;

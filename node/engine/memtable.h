@@ -78,6 +78,9 @@ class Memtable {
 
   // `value` may be a view of what it replaces. REQUIRES a key of 65,535 octets at most.
   Row& set(crdt::BytesView key, const std::optional<crdt::BytesView>& value);
+  // The two halves of set(). A new row is marked as erased and has room for `value_bytes`.
+  [[nodiscard]] Row& find_or_add(crdt::BytesView key, std::size_t value_bytes);
+  void assign(Row& row, const std::optional<crdt::BytesView>& value);
 
   // All rows in the order of their keys. Iterators hold until a key comes that was not there.
   [[nodiscard]] const Rows& in_order();
@@ -108,7 +111,6 @@ class Memtable {
   };
 
   [[nodiscard]] Row* make_row(crdt::BytesView key, std::size_t value_room);
-  [[nodiscard]] Row& insert(crdt::BytesView key, std::size_t value_room);
   [[nodiscard]] char* take(std::size_t size);
 
   std::vector<std::unique_ptr<char[]>> blocks_;

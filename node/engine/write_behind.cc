@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 #include <stdexcept>
+#include <tuple>
 #include <utility>
 
 #include "crdt/base/check.h"
@@ -109,36 +110,70 @@ crdt::Result<void> WriteBehind::open() {
 
 bool WriteBehind::check_journal() {
   CHECK(opened_ && txn_ == nullptr);
-  // A commit that fails would leave the journal alone to say what waits.
-  if (!loaded_ || direct_ || store_.refusal()) return true;
-  const auto sound = journal_.is_sound();
-  if (sound && *sound) return true;
-  anew_ = true;
-  txn_ = &store_.begin();
-  loaded_ = commit_directly().has_value();
-  return false;
+  if (loaded_ || load()) {
+    const auto sound = journal_.is_sound();
+    if (!sound || !*sound) replace_journal();
+  }
+  return !std::exchange(corruption_found_, false);
+}
+
+// A flush is atomic and leaves the bad file behind, so a repair in place is the second choice.
+void WriteBehind::replace_journal() {
+  corruption_found_ = true;
+  if (!store_.refusal()) {
+    const bool anew = std::exchange(anew_, true);
+    txn_ = &store_.begin();
+    const auto flushed = commit_directly();
+    if (flushed) return;
+    direct_ = true;
+    // Later commits must not depend on space for a second journal.
+    if (flushed.error().kind == CommitFailure::kDiskFull) anew_ = anew;
+  }
+  std::ignore = load();  // If this fails, begin() tries again.
 }
 
 crdt::Result<void> WriteBehind::load() {
-  gathers_ = {};
-  drop_moved();
+  retire_moved();
+  committed_.retain(std::exchange(gathers_, Memtable()));
   touched_.clear();
   void_end_.clear();
   loaded_ = false;
   const auto place = read_place();
   if (!place) return place.error();
   if (*place) {
-    const auto replayed = journal_.replay(
-        **place, [this](crdt::BytesView key, const std::optional<crdt::BytesView>& value) {
-          gathers_.set(key, value);
-        });
-    if (!replayed) return replayed;
+    if (const auto replayed = replay_or_repair(**place); !replayed) return replayed;
   } else {
     journal_.forget();
     direct_ = anew_ = true;
   }
+  note_committed();
   loaded_ = true;
   return {};
+}
+
+crdt::Result<void> WriteBehind::replay_or_repair(const Journal::Place& begin) {
+  Memtable rows;
+  const auto replayed =
+      journal_.replay(begin, [&](crdt::BytesView key, const std::optional<crdt::BytesView>& value) {
+        rows.set(key, value);
+      });
+  // False at startup, and after a flush that reported an error but took effect.
+  const bool in_memory =
+      begin.identity == committed_end_.identity && begin.seq <= committed_end_.seq;
+  if (!in_memory || (replayed && journal_.end().seq >= committed_end_.seq)) {
+    if (replayed) gathers_ = std::move(rows);
+    return replayed;
+  }
+  corruption_found_ = true;
+  rows = {};
+  gathers_ = committed_.rebuild();
+  if (!journal_.repair(begin, committed_end_, gathers_)) direct_ = anew_ = true;
+  return {};
+}
+
+void WriteBehind::note_committed() {
+  committed_.clear();
+  committed_end_ = journal_.end();
 }
 
 // A commit ends it although nothing was written: it alone tells whether a read failed.
@@ -198,6 +233,7 @@ boost::system::result<void, CommitError> WriteBehind::work_ahead() {
     loaded_ = moved.has_value();
     direct_ = !loaded_;
     if (!moved) return moved;
+    committed_.release_tables();
   }
   journal_.fill_ahead();
   return {};
@@ -218,8 +254,10 @@ boost::system::result<void, CommitError> WriteBehind::commit_touched() {
   move_due(bytes, batch_.pages());
   if (!fits(batch_.pages())) return commit_directly();
   if (auto moved = end_transaction(); !moved) return moved;
+  committed_.release_tables();
   auto appended = journal_.append(batch_);
   anew_ = !appended;
+  if (appended) note_committed();
   return appended;
 }
 
@@ -249,6 +287,7 @@ boost::system::result<void, CommitError> WriteBehind::commit_directly() {
   }
   direct_ = anew_ = false;
   journal_.end_former();
+  note_committed();
   return committed;
 }
 
@@ -312,12 +351,12 @@ void WriteBehind::end_moving() {
   const bool early = crdt::planted(crdt::Bug::kJournalTrimmedEarly);
   journal_.trim(early ? journal_.end() : moves_end_);
   txn_->put(kFirstKey, encode(journal_.begin()));
-  drop_moved();
+  retire_moved();
 }
 
-void WriteBehind::drop_moved() {
+void WriteBehind::retire_moved() {
   moving_ = std::vector<Memtable::Row*>();  // Gives its room back, which {} would not.
-  moves_ = {};
+  committed_.retain(std::exchange(moves_, Memtable()));
   move_due_ = 0;
 }
 
@@ -327,8 +366,13 @@ void WriteBehind::check_key(crdt::BytesView key) const {
 }
 
 void WriteBehind::set(crdt::BytesView key, const std::optional<crdt::BytesView>& value) {
-  Memtable::Row& row = gathers_.set(key, value);
-  if (!std::exchange(row.touched, true)) touched_.push_back(&row);
+  const std::size_t rows_before = gathers_.rows();
+  Memtable::Row& row = gathers_.find_or_add(key, value ? value->size() : 0);
+  if (!std::exchange(row.touched, true)) {
+    touched_.push_back(&row);
+    committed_.save(row, gathers_.rows() > rows_before);
+  }
+  gathers_.assign(row, value);
 }
 
 std::optional<crdt::BytesView> WriteBehind::get(crdt::BytesView key) {

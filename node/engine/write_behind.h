@@ -17,10 +17,11 @@
 //          open() cannot write, and after a failed commit, as much waits as the journal holds.
 // Laws     the same as the store behind it: tests/node/disk/store_contract_test.cc runs both.
 // Errors   after a failed commit, or an abort that took changes back, the waiting changes are read
-//          from the journal anew. Where the journal could not be written, the next commit leaves
-//          it out and begins another one. What the store behind would refuse is refused although
-//          the journal has room. begin() throws where the store's does, and where the journal
-//          cannot be read then.
+//          from the journal anew. If the journal has lost committed batches, they are rebuilt from
+//          memory and the journal is repaired. Where the journal could not be written, the next
+//          commit leaves it out and begins another one. What the store behind would refuse is
+//          refused although the journal has room. begin() throws where the store's does, and where
+//          the store cannot be read then.
 // Source   what waits is C0 and the store is C1 of O'Neil, Cheng, Gawlick, O'Neil: "The
 //          Log-Structured Merge-Tree", Acta Informatica 33 (1996); a table that takes no more
 //          changes and moves is LevelDB's immutable memtable.
@@ -35,6 +36,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/result.h"
 #include "node/core/store.h"
+#include "node/engine/committed_rows.h"
 #include "node/engine/journal.h"
 #include "node/engine/memtable.h"
 
@@ -62,8 +64,9 @@ class WriteBehind final : public Store, private crdt::Transaction {
   // REQUIRES it to have succeeded before the first begin().
   [[nodiscard]] crdt::Result<void> open();
 
-  // Reads the journal again, a few milliseconds. False where its disk has altered it: what waits is
-  // brought to its place then, and another journal begins. REQUIRES no open transaction.
+  // Verifies the journal, which takes a few milliseconds. If it is corrupt, flushes the memtables
+  // and starts a new journal, or else repairs it in place. Returns false if corruption was found
+  // now or since the last call. REQUIRES no open transaction.
   [[nodiscard]] bool check_journal();
 
   // No key may be at or behind kFirstKey.
@@ -91,6 +94,8 @@ class WriteBehind final : public Store, private crdt::Transaction {
   void fill(crdt::BytesView key, crdt::BytesView value) override;
 
   [[nodiscard]] crdt::Result<void> load();
+  [[nodiscard]] crdt::Result<void> replay_or_repair(const Journal::Place& begin);
+  void replace_journal();
   [[nodiscard]] crdt::Result<std::optional<Journal::Place>> read_place();
   [[nodiscard]] boost::system::result<void, CommitError> commit_touched();
   [[nodiscard]] boost::system::result<void, CommitError> commit_directly();
@@ -111,7 +116,8 @@ class WriteBehind final : public Store, private crdt::Transaction {
   void move_due(std::size_t bytes_added, std::uint64_t pages_added);
   void move_rows(std::size_t bytes);
   void end_moving();
-  void drop_moved();
+  void retire_moved();
+  void note_committed();
 
   Store& store_;
   Limits limits_;
@@ -120,8 +126,11 @@ class WriteBehind final : public Store, private crdt::Transaction {
   bool loaded_ = false;  // The tables and the journal are as the last good commit left them.
   bool direct_ = false;  // The last commit failed: the next one leaves the journal out.
   bool anew_ = false;    // And begins another one: there is none, or it could not be written.
+  bool corruption_found_ = false;  // Since the last check_journal().
 
   Journal journal_;
+  Journal::Place committed_end_;  // The journal's end after the last successful commit or replay.
+  CommittedRows committed_;
   Journal::Batch batch_;  // Empty between commits; keeps its room.
   Memtable gathers_;
   Memtable moves_;

@@ -179,6 +179,7 @@ void Server::run() {
   poll_config();
   arm_wake();
   io_.run();
+  check_journal(journal_due_);  // The next start depends on the journal.
 }
 
 SystemFacts Server::measure(const HttpRequest& request) {

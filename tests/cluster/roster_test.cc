@@ -111,6 +111,28 @@ TEST(RosterCluster, AStoreWhosePagesAreDamagedIsPutAsideAndFilledAnew) {
   EXPECT_THAT(doctor.output, HasSubstr("put aside"));
 }
 
+void corrupt_journal(const std::string& peer_dir) {
+  for (const auto& entry : std::filesystem::directory_iterator(peer_dir + "/store")) {
+    if (!entry.path().filename().string().starts_with("journal-")) continue;
+    std::fstream journal(entry.path(), std::ios::in | std::ios::out | std::ios::binary);
+    constexpr int kWithinAnEarlyPage = 10'000;
+    journal.seekp(kWithinAnEarlyPage);
+    journal << "\xff\xff\xff\xff";
+  }
+}
+
+TEST(RosterCluster, ACleanRestartSurvivesAJournalThatWasCorruptedSinceTheLastCheck) {
+  RosterCluster cluster;
+  cluster.configure("a", "/drain_ms", 0);
+  ASSERT_TRUE(cluster.serve("a"));
+  for (int i = 0; i < 5; ++i) cluster.say("a", "add task " + std::to_string(i));
+  corrupt_journal(cluster.dir("a"));
+  ASSERT_TRUE(cluster.stop("a"));
+  ASSERT_TRUE(cluster.serve("a"));
+  const std::string tasks = cluster.say("a", "list");
+  for (int i = 0; i < 5; ++i) EXPECT_THAT(tasks, HasSubstr("task " + std::to_string(i)));
+}
+
 // It held next to nothing, and looked like any other.
 TEST(RosterCluster, NoBackupIsMadeOfAJournalThatItsDiskAlteredWhileThePeerRuns) {
   RosterCluster cluster;
@@ -121,13 +143,7 @@ TEST(RosterCluster, NoBackupIsMadeOfAJournalThatItsDiskAlteredWhileThePeerRuns) 
   const auto back_up = [&] { return cluster.muster({"backup", "--config", config, "--to", file}); };
   ASSERT_EQ(back_up().code, 0);
   std::filesystem::remove(file);
-  for (const auto& entry : std::filesystem::directory_iterator(cluster.dir("a") + "/store")) {
-    if (!entry.path().filename().string().starts_with("journal-")) continue;
-    std::fstream journal(entry.path(), std::ios::in | std::ios::out | std::ios::binary);
-    constexpr int kWithinAnEarlyPage = 10'000;
-    journal.seekp(kWithinAnEarlyPage);
-    journal << "\xff\xff\xff\xff";
-  }
+  corrupt_journal(cluster.dir("a"));
   const Ran refused = back_up();
   EXPECT_EQ(refused.code, 1);
   EXPECT_THAT(refused.output, HasSubstr("the journal of the store is damaged"));
