@@ -58,7 +58,18 @@ void MemoryDisk::keep_writes() {
 
 void MemoryDisk::abort() { rows_.abort(); }
 
-node::StoreSize MemoryDisk::size() const { return {bytes(), full() ? 0 : kFreeBytes}; }
+node::StoreSize MemoryDisk::size() const {
+  return {rows_.size().used_bytes, full() ? 0 : kFreeBytes};
+}
+
+std::uint64_t MemoryDisk::bytes() const {
+  const Contents& all = rows_.contents();
+  std::uint64_t total = rows_.size().used_bytes;
+  for (auto page = all.lower_bound(node::WriteBehind::kFirstKey); page != all.end(); ++page) {
+    total -= page->first.size() + page->second.size();
+  }
+  return total;
+}
 
 void MemoryDisk::set_lying(bool lying, std::uint64_t kept_percent) {
   rows_.set_lose_syncs(lying);

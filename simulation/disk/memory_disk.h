@@ -37,7 +37,8 @@ class MemoryDisk final : public Disk, public node::Store, private crdt::Transact
   bool flip_bit(crdt::Rng& rng) override;
   [[nodiscard]] Contents contents() const override { return rows_.contents(); }
   void replace(Contents contents) override { rows_.replace(std::move(contents)); }
-  [[nodiscard]] std::uint64_t bytes() const override { return rows_.size().used_bytes; }
+  // Excludes the journal, which is a ring of fixed size.
+  [[nodiscard]] std::uint64_t bytes() const override;
 
  private:
   std::optional<crdt::BytesView> get(crdt::BytesView key) override;

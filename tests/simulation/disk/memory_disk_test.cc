@@ -115,6 +115,13 @@ TEST(MemoryDisk, ALyingOneMayKeepItsEarlierCommits) {
   EXPECT_EQ(disk.contents(), (MemoryDisk::Contents{{"a", "2"}}));
 }
 
+TEST(MemoryDisk, ItsBytesExcludeTheJournal) {
+  MemoryDisk disk;
+  put(disk, "a", "1");
+  put(disk, crdt::Bytes(node::WriteBehind::kFirstKey) + "1", "page");
+  EXPECT_EQ(disk.bytes(), 2u);
+}
+
 TEST(MemoryDisk, FlipsExactlyOneBit) {
   MemoryDisk disk;
   Dice dice(1, "test");
