@@ -89,9 +89,9 @@ class Repository {
   // True if the owner must restart with a new epoch, because dots of this one could be reused.
   [[nodiscard]] bool wants_new_run() const;
   void want_new_run();
-  // After a VM snapshot rollback (crdt/document/fork.h), moves this epoch's writes to the replica id
-  // `anew`: in each readable document of `behind`, the dots above its counter, and the epoch's own
-  // records in log rows from `since` on.
+  // After a VM snapshot rollback (crdt/document/fork.h), moves this epoch's writes to the replica
+  // id `anew`: in each readable document of `behind`, the dots above its counter, and the epoch's
+  // own records in log rows from `since` on.
   void ascribe(const std::map<std::string, std::uint64_t>& behind, std::uint64_t since,
                ReplicaId anew);
   // Voids this store's peer cursors and all cursors into this epoch when the next epoch begins.
@@ -236,8 +236,8 @@ class Repository {
   [[nodiscard]] std::size_t unreadable() const;
   // Returns the messages for the operator since the last call.
   [[nodiscard]] std::vector<std::string> take_news();
-  // Handles the answer of `peer` for a corrupt document. `fragment` is its whole copy, or nullptr if
-  // it has none. If the document is already repaired, the caller must have merged the fragment.
+  // Handles the answer of `peer` for a corrupt document. `fragment` is its whole copy, or nullptr
+  // if it has none. If the document is already repaired, the caller must have merged the fragment.
   [[nodiscard]] Result<void> heal(const std::string& key, const Bytes& peer,
                                   const std::set<Bytes>& peers, const Fragment* fragment);
   // Notes that a change from `peer` to a corrupt document was skipped, so it must be asked again.
