@@ -7,6 +7,7 @@
 #include "crdt/base/check.h"
 #include "crdt/base/deadline.h"
 #include "crdt/base/planted.h"
+#include "crdt/document/row_source.h"
 #include "slack/inbound/http.h"
 #include "slack/inbound/socket_mode.h"
 #include "slack/text/media_type.h"
@@ -122,7 +123,9 @@ void Driver::run_batch(const crdt::Now& now) {
   CHECK(batch_.empty());
   take_batch();
   crdt::Transaction& txn = store_.begin();
-  Effects effects = step_all(now, txn, batch_);
+  std::optional<Effects> stepped = step_all(now, txn, batch_);
+  if (!stepped) return abandon_batch(now);
+  Effects effects = *std::move(stepped);
   if (abort_if_behind_slack(now)) return;
   if (crdt::planted(crdt::Bug::kEffectsBeforeCommit)) {
     Effects early = std::exchange(effects, Effects{});
@@ -200,12 +203,26 @@ Effects Driver::step(const crdt::Now& now, crdt::Transaction& txn, const Event& 
   return effects;
 }
 
-Effects Driver::step_all(const crdt::Now& now, crdt::Transaction& txn,
-                         const std::vector<Event>& batch) {
+std::optional<Effects> Driver::step_all(const crdt::Now& now, crdt::Transaction& txn,
+                                        const std::vector<Event>& batch) {
   Effects effects;
-  for (const Event& event : batch) effects.append(step(now, txn, event));
-  effects.append(replica_->step(now, txn, BatchEnd{}));
+  try {
+    for (const Event& event : batch) effects.append(step(now, txn, event));
+    effects.append(replica_->step(now, txn, BatchEnd{}));
+  } catch (const crdt::UnreadableRow&) {
+    return std::nullopt;
+  }
   return effects;
+}
+
+// The next Replica has an empty cache, so it reads the whole document and starts its repair.
+void Driver::abandon_batch(const crdt::Now& now) {
+  store_.abort();
+  notify(Level::kError, std::string(crdt::UnreadableRow().what()) + "; reloading from the store");
+  if (read_only()) return disbelieve(now);
+  answer_read_only(now);
+  drop_replica();
+  build(now, Replica::Mode::kReadWrite);
 }
 
 void Driver::build(const crdt::Now& now, Replica::Mode mode) {
@@ -263,25 +280,25 @@ void Driver::recover(const crdt::Now& now, const CommitError& error) {
                             (full ? "and was not stored: " : "and may or may not be stored: ") +
                             error.message);
   if (crdt::planted(crdt::Bug::kMemoryKept)) return batch_.clear();
-  std::erase_if(batch_, [](const Event& event) { return !is_about_an_exchange(event); });
-  drop_replica();
-  build(now, Replica::Mode::kReadOnly);
-  if (!batch_.empty()) {
-    crdt::Transaction& txn = store_.begin();
-    Effects effects = step_all(now, txn, batch_);
-    const bool sound = believable();
-    store_.abort();
-    if (!sound) {
-      disbelieve(now);
-    } else {
-      performer_.perform(answers_of(std::move(effects)));
-      batch_.clear();
-    }
-  }
+  answer_read_only(now);
   if (full) return;
   // The store was reopened; that may already have helped.
   drop_replica();
   build(now, Replica::Mode::kReadWrite);
+}
+
+// Replaces the Replica with a read-only one, which answers the requests of the failed batch.
+void Driver::answer_read_only(const crdt::Now& now) {
+  std::erase_if(batch_, [](const Event& event) { return !is_about_an_exchange(event); });
+  drop_replica();
+  build(now, Replica::Mode::kReadOnly);
+  if (batch_.empty()) return;
+  std::optional<Effects> effects = step_all(now, store_.begin(), batch_);
+  const bool sound = effects && believable();
+  store_.abort();
+  if (!sound) return disbelieve(now);
+  performer_.perform(answers_of(*std::move(effects)));
+  batch_.clear();
 }
 
 bool Driver::believable() const {

@@ -108,9 +108,13 @@ class Driver {
   void check_clocks(const crdt::Now& now);
   [[nodiscard]] bool abort_if_behind_slack(const crdt::Now& now);
   void begin_epoch(const crdt::Now& now, const std::string& evidence);
+  void abandon_batch(const crdt::Now& now);
+  void answer_read_only(const crdt::Now& now);
   void probe(const crdt::Now& now);
   Effects step(const crdt::Now& now, crdt::Transaction& txn, const Event& event);
-  Effects step_all(const crdt::Now& now, crdt::Transaction& txn, const std::vector<Event>& batch);
+  // Returns nothing if a cached document could not read one of its rows.
+  std::optional<Effects> step_all(const crdt::Now& now, crdt::Transaction& txn,
+                                  const std::vector<Event>& batch);
   void recover(const crdt::Now& now, const CommitError& error);
   // Whether what the Replica knows and what this transaction read is what is stored.
   [[nodiscard]] bool believable() const;

@@ -5,6 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "crdt/repository/keyspace.h"
 #include "node/engine/memory_store.h"
 #include "simulation/disk/store_front.h"
 #include "slack/inbound/signature.h"
@@ -94,22 +95,22 @@ node::ReplicaConfig config() {
 
 class DriverTest : public testing::Test {
  protected:
-  void start() {
-    driver = std::make_unique<Driver>(loud_store, performer, config(), crdt::Rng::Seed{1}, now);
+  void start(const node::ReplicaConfig& settings = config()) {
+    driver = std::make_unique<Driver>(loud_store, performer, settings, crdt::Rng::Seed{1}, now);
     call_log.clear();
   }
 
   // `/ir <text>` in a channel, signed.
-  HttpRequest command(std::string text) {
+  HttpRequest command(std::string text, const std::string& channel = "C1") {
     HttpRequest request;
     request.exchange = ExchangeId{++exchanges};
     request.method = "POST";
     request.target = "/slack/commands";
     request.content_type = "application/x-www-form-urlencoded";
     const std::string stamp = "1790000000";
-    request.body =
-        "team_id=T1&channel_id=C1&user_id=U1&user_name=ann&command=%2Fir&text=" + std::move(text) +
-        "&api_app_id=A1&trigger_id=t" + std::to_string(exchanges);
+    request.body = "team_id=T1&channel_id=" + channel +
+                   "&user_id=U1&user_name=ann&command=%2Fir&text=" + std::move(text) +
+                   "&api_app_id=A1&trigger_id=t" + std::to_string(exchanges);
     request.timestamps = {stamp};
     request.signatures = {slack::sign(config().signing_secret, 1790000000s, request.body)};
     return request;
@@ -480,6 +481,33 @@ TEST_F(DriverTest, AnAcknowledgedChangeOutlivesACrash) {
   memory.crash();
   start();
   EXPECT_THAT(list(), HasSubstr("kept"));
+}
+
+TEST_F(DriverTest, ACorruptRowOfAnUnloadedChannelAbandonsTheBatch) {
+  node::ReplicaConfig small_cache = config();
+  small_cache.cache.recent_bytes = 0;
+  start(small_cache);
+  for (const char* channel : {"C1", "C2", "C3"}) submit(command("add+check+the+disks", channel));
+  driver->run_batch(now);
+  const auto rows = store.contents();
+  const auto task = std::ranges::find_if(rows, [](const auto& row) {
+    return row.first.starts_with(crdt::keyspace::document_group("channel/T1/C1", "t/"));
+  });
+  ASSERT_NE(task, rows.end());
+  store.begin().put(task->first, "rubbish");
+  ASSERT_TRUE(store.commit());
+
+  submit(command("add+call+the+vendor", "C3"));
+  submit(command("1+done", "C1"));
+  driver->run_batch(now);
+  EXPECT_THAT(performer.notices, Contains(HasSubstr("reloading from the store")));
+  ASSERT_EQ(performer.replies.size(), 5U);
+  EXPECT_THAT(performer.replies[3].body, HasSubstr("nothing was changed"));
+  EXPECT_THAT(performer.replies[4].body, HasSubstr("damaged"));
+  EXPECT_FALSE(driver->read_only());
+  submit(command("list", "C3"));
+  driver->run_batch(now);
+  EXPECT_THAT(performer.replies.back().body, AllOf(HasSubstr("disks"), Not(HasSubstr("vendor"))));
 }
 
 }  // namespace
