@@ -122,6 +122,7 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
     gossip.survey_min = 6;
     gossip.survey_part_max = survey_part(options);
     gossip.name_slots = kNameSlotsFew;
+    config.cache = {.recent_bytes = 0, .unloaded_bytes = 16 << 10};
   }
   gossip.walk_after = duration_cast<milliseconds>(options.walk_after);
   gossip.compare_every = duration_cast<milliseconds>(options.compare_every);
