@@ -47,7 +47,6 @@ inline constexpr std::size_t kDocumentKeyBytesMax = 200;  // LMDB keys end at 51
 [[nodiscard]] Bytes records();
 [[nodiscard]] Bytes records_end();
 [[nodiscard]] Bytes log(std::uint64_t seq);
-[[nodiscard]] Bytes log_begin();
 [[nodiscard]] Bytes log_end();
 [[nodiscard]] Bytes cursor(BytesView peer);
 [[nodiscard]] Bytes feature_cursor(std::string_view feature);
