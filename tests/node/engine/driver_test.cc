@@ -489,13 +489,13 @@ TEST_F(DriverTest, ACorruptRowOfAnUnloadedChannelAbandonsTheBatch) {
   start(small_cache);
   for (const char* channel : {"C1", "C2", "C3"}) submit(command("add+check+the+disks", channel));
   driver->run_batch(now);
-  const auto rows = store.contents();
+  const auto rows = memory.contents();
   const auto task = std::ranges::find_if(rows, [](const auto& row) {
     return row.first.starts_with(crdt::keyspace::document_group("channel/T1/C1", "t/"));
   });
   ASSERT_NE(task, rows.end());
-  store.begin().put(task->first, "rubbish");
-  ASSERT_TRUE(store.commit());
+  memory.begin().put(task->first, "rubbish");
+  ASSERT_TRUE(memory.commit());
 
   submit(command("add+call+the+vendor", "C3"));
   submit(command("1+done", "C1"));
