@@ -3,239 +3,237 @@
 #include <algorithm>
 #include <utility>
 
-#include "crdt/base/check.h"
 #include "crdt/base/deadline.h"
 #include "crdt/base/seed.h"
-#include "gossip/protocol/change_wire.h"
-#include "gossip/protocol/wire.h"
+#include "gossip/cluster/work_ownership.h"
+#include "gossip/peer/authorizer.h"
+#include "gossip/peer/frame_router.h"
+#include "gossip/peer/join_service.h"
+#include "gossip/peer/link_opener.h"
+#include "gossip/peer/link_supervisor.h"
+#include "gossip/peer/replicator.h"
+#include "gossip/peer/roster_follower.h"
+#include "gossip/peer/status_builder.h"
+#include "gossip/peer/write_tracker.h"
+#include "gossip/protocol/seed_dial.h"
 
 namespace gossip {
-namespace {
 
-using crdt::Bytes;
-using crdt::draw_seed;
 using crdt::Instant;
 
-// Frames are cut here, between messages: an answer to a peer never waits long behind another.
-constexpr std::size_t kFrameTarget = 256 << 10;
+// Constructs the components. Each receives references only to those above it.
+struct Peer::Components {
+  Components(LocalNode node, const crdt::Rng::Seed& seed, crdt::Repository& store)
+      : self(std::move(node)), repository(store), rng(seed) {}
 
-// What has its own link to where a change came from gets it there.
-bool lacks_link(const Link& link, const Link& source) {
-  return link.hello && link.id != source.id && !source.their_links.contains(link.hello->run);
-}
+  const LocalNode self;
+  crdt::Repository& repository;
+  crdt::Rng rng;
+  Output output;
+  LinkTable links;
+  Refusals refusals{output};
 
-}  // namespace
+  PeerTable peers;
+  Topology topology{self, peers};
+  Dialer dialer{self, peers, rng, output};
+  FailureDetector detector{self, crdt::draw_seed(rng), peers, refusals, output};
+  WorkOwnership ownership{self, peers, detector};
+  SeedFinder seeds{self, links, peers, rng, output};
+  PeerProfiles profiles{self, output};
+  UnknownPeers unknown{output};
+
+  Replicator replicator{self, repository, links, peers, topology, profiles, refusals, rng, output};
+  RosterSync& roster_sync = replicator.roster_sync();
+  const Roster& roster = roster_sync.roster();
+
+  LinkSupervisor supervisor{links, peers,   roster,     dialer,   detector,
+                            seeds, unknown, replicator, refusals, output};
+  RosterFollower follower{self,       roster,   links, peers,
+                          dialer,     detector, seeds, replicator.repairer(),
+                          supervisor, output};
+  JoinService joins{self, repository, roster_sync, refusals, rng, output};
+  Authorizer authorizer{peers, detector, seeds, unknown, roster_sync, follower};
+  LinkOpener opener{self,    repository, roster, links,      peers, dialer, profiles,
+                    unknown, authorizer, joins,  supervisor, rng,   output};
+  FrameRouter router{self,  roster,   links,      peers,      dialer, detector,
+                     seeds, profiles, replicator, supervisor, output};
+  WriteTracker writes{
+      repository, roster, links, peers, topology, detector, replicator.holder_query()};
+  StatusBuilder status{repository, roster, peers, dialer, detector, profiles, refusals};
+};
 
 Peer::Peer(Config config, std::string name, const crdt::Rng::Seed& seed, crdt::ReplicaId self,
-           crdt::Repository& repository)
-    : config_(std::move(config)),
-      name_(std::move(name)),
-      public_key_(public_key_of(config_.identity)),
-      rng_(seed),
-      self_(self),
-      repository_(repository),
-      roster_(config_.cluster, config_.operators),
-      membership_(member_of(public_key_), config_.starts * Membership::kStartStep, draw_seed(rng_),
-                  config_.probe_every),
-      names_(config_.name_slots),
-      comparer_(repository),
-      address_book_({public_key_, config_.address.empty() ? config_.listen : config_.address}) {
-  CHECK(config_.peers.size() <= Config::kPeersMax);
-  for (const PeerConfig& peer : config_.peers) {
-    CHECK(peer.public_key != public_key_);
-    add_target(Instant{}, peer);
-  }
-  membership_.set_features(member_of(public_key_), config_.features);
-  set_back_ = !repository_.catching_up().empty();
-  load_roster();
-  name_witness();
-  for (const auto& [peer, cursor] : repository_.cursors()) covered_[cursor.run] = cursor.seq;
+           crdt::Repository& repository) {
+  const PublicKey key = public_key_of(config.identity);
+  parts_ = std::make_unique<Components>(LocalNode{std::move(config), std::move(name), key, self},
+                                        seed, repository);
+  parts_->follower.add_configured();
+  parts_->replicator.load();
+  parts_->follower.apply_additions(Instant{});
+  parts_->follower.apply_removals(Instant{});
+  report_fork_witness(repository, parts_->peers, parts_->refusals);
 }
 
-Peer::Target* Peer::target_of(const PublicKey& key) {
-  const auto found = targets_.find(key);
-  return found == targets_.end() ? nullptr : &found->second;
+Peer::~Peer() = default;
+
+void Peer::link_opened(Instant now, LinkId link, const std::string& address,
+                       const std::string& from) {
+  parts_->opener.open(now, link, address, from);
 }
 
-Peer::Target* Peer::target_of(const Link& link) {
-  const auto& key = link.channel.remote_static();
-  return key ? target_of(*key) : nullptr;
-}
-
-void Peer::note(Severity severity, std::string text) {
-  output_.notices.push_back({severity, std::move(text)});
-}
-
-void Peer::send(Link& link, const Message& message) {
-  const Swim* swim = std::get_if<Swim>(&message);
-  link.asks =
-      link.asks || std::holds_alternative<Offer>(message) ||
-      std::holds_alternative<Expand>(message) || std::holds_alternative<Want>(message) ||
-      std::holds_alternative<Ping>(message) ||
-      (swim != nullptr && (swim->kind == SwimKind::kProbe || swim->kind == SwimKind::kProbeFor));
-  link.outbox.push_back(encode(message));
-}
-
-template <class Takes>
-void Peer::spread(std::uint64_t seq, bool firsthand, const crdt::Change& change, Takes takes) {
-  const bool fits = fits_push(change);
-  std::optional<Bytes> encoded;  // One encoding serves every link.
-  for (const auto& [id, link] : links_) {
-    if (!link->hello || !link->eager() || !takes(*link)) continue;
-    const bool may_push = fits && link->sender.may_push();
-    if (may_push && !encoded) encoded = encode_push(seq, firsthand, change, names_);
-    if (!may_push || encoded->size() > kFrameBytesMax) {
-      link->unpushed = true;  // Offered by name, and fetched in parts.
-      continue;
-    }
-    link->sender.pushed(seq);
-    const Bytes definitions = link->told.tell(names_);
-    if (!definitions.empty()) link->outbox.push_back(encode_names(definitions));
-    link->outbox.push_back(*encoded);
-    link->asks = true;
+void Peer::link_bytes(Instant now, LinkId id, crdt::BytesView bytes) {
+  Link* link = parts_->opener.route(id, bytes, wall_);
+  if (link == nullptr) return;
+  last_event_ = now;
+  for (const crdt::Bytes& frame : parts_->opener.decrypt(now, wall_, *link, bytes)) {
+    if (!parts_->router.on_frame(now, *link, frame)) return;
   }
 }
 
-void Peer::push(std::uint64_t seq, const crdt::Change& change) {
-  wrote_ = true;
-  if (!targets_.empty()) unshared_.wrote(seq, change, self_);
-  spread(seq, true, change, [](const Link&) { return true; });
+void Peer::link_closed(Instant now, LinkId link, const std::string& reason) {
+  parts_->joins.on_closed(link);
+  parts_->supervisor.on_closed(now, link, reason);
 }
 
-void Peer::relay(std::uint64_t seq, const crdt::Change& change) {
-  take_entries(change);
-  spread(seq, false, change, [](const Link&) { return true; });
-}
-
-void Peer::forward(Link& source, std::uint64_t seq, const crdt::Change& change) {
-  brought_by_ = source.id;
-  if (sparse_) source.sender.brought(seq);
-  spread(seq, false, change, [&](const Link& link) { return lacks_link(link, source); });
-}
-
-bool Peer::forwards(const Link& source) const {
-  return std::any_of(links_.begin(), links_.end(), [&](const auto& entry) {
-    return lacks_link(*entry.second, source) && entry.second->eager();
-  });
+void Peer::dial_failed(Instant now, const std::string& address, const std::string& reason) {
+  if (seed_of_dial(address)) return parts_->seeds.log_failure(last_event_, address, reason);
+  for (const PublicKey& key : parts_->dialer.on_dial_failed(now, address, reason)) {
+    parts_->detector.on_unreachable(now, key);
+  }
 }
 
 void Peer::wake(Instant now) {
-  now_ = now;
-  choose_links(now);
-  if (!begun_) begin(now);
-  membership_.tick(now);
-  seek(now);
-  for (Targets::value_type* entry : near_) {
-    Target& target = entry->second;
-    if (!target.dial_at || *target.dial_at > now) continue;
-    target.dial_at.reset();
-    if (!target.link && !target.dialling) dial(target);
-  }
-  walk(now);
-  compare(now);
-  tend_links(now);
+  last_event_ = now;
+  update_topology(now);
+  parts_->detector.tick(now);
+  parts_->dialer.tick(now, parts_->topology.sparse());
+  parts_->replicator.tick(now);
+  parts_->joins.tick(now);
+  parts_->supervisor.tick(now);
 }
 
 void Peer::batch_end(Instant now) {
-  if (!began_) began_ = now;
-  retry_parked(now);
-  follow_roster(now);
-  tend_self();
-  for (const auto& [id, link] : links_) {
-    if (link->hello) settle(now, *link);
-  }
-  if (store_cursors_at_ && *store_cursors_at_ <= now) store_cursors_at_.reset();
-  judge_standing();
-  now_ = now;
-  tend_members(now);
-  tend_tree(now);
-  tend_seeds(now);
-  tend_questions(now);
-  tend_surveys(now);
-  gives_way_ = std::exchange(wrote_, false) && !gives_way_;  // Never twice in a row.
-  for (const auto& [id, link] : links_) {
-    if (!link->hello) {
-      flush(now, *link);
-      continue;
-    }
-    const bool told = link->answers.tells_missed();  // Before the first offer.
-    if (told) answer(*link);
-    const bool offers = offers_now(*link);
-    link->offers_again = offers && !link->offers_again;
-    if (offers) offer(now, *link);
-    if (!link->offer_at && link->sender.behind(repository_.head())) {
-      link->offer_at = now + config_.offer_after + drawn_delay();
-    }
-    ask_for_repair(*link);
-    if (!offers && !told) answer(*link);
-    gather_lingering(now, *link);
-    flush(now, *link);
-  }
-  if (repository_.walk_due() || !walk_at_) {
-    const Instant due = repository_.walk_due() ? now + kWalkStep : now + config_.walk_after;
-    walk_at_ = std::min(walk_at_.value_or(due), due);
-  }
-  say_compared(now);
-  for (std::string& news : repository_.take_news()) note(Severity::kWarning, std::move(news));
-  leave_removed(now);  // After the flush: whoever is removed is told so.
+  parts_->replicator.apply_buffered(now);
+  parts_->follower.apply_additions(now);
+  parts_->replicator.settle(now, last_event_);
+  last_event_ = now;
+  update_liveness(now);
+  update_topology(now);
+  parts_->seeds.end_batch(now);
+  parts_->replicator.send(now);
+  for (std::string& text : parts_->repository.take_news()) parts_->output.warn(std::move(text));
+  parts_->follower.apply_removals(now);
 }
-
-// Whether rows are offered without waiting for more of them. One offer a step, and no answers with
-// it, so that no request waits for more; each that is resolved brings two, so that a scan takes up
-// speed.
-bool Peer::offers_now(const Link& link) const {
-  const bool more = link.unpushed || link.sender.cut();
-  const bool due = link.sender.scanning() || (link.sender.behind(repository_.head()) && more);
-  return due && !link.unreadable && !link.answers.tells_missed();
-}
-
-// Into the outbox with what lingers, when it has a frame to share or has waited long enough.
-void Peer::gather_lingering(Instant now, Link& link) {
-  if (!link.links_changed && link.acknowledge.empty()) return;
-  if (!link.lingers_until) link.lingers_until = now + config_.linger;
-  const bool waits = now < *link.lingers_until && link.acknowledge.size() < kLingeringMax;
-  if (link.outbox.empty() && waits) return;
-  link.lingers_until.reset();
-  if (std::exchange(link.links_changed, false)) send(link, links(link));
-  if (!link.acknowledge.empty()) send(link, Pushed{std::exchange(link.acknowledge, {})});
-}
-
-void Peer::flush(Instant now, Link& link) {
-  Bytes frame;
-  std::size_t messages = 0;
-  Bytes sealed;
-  for (const Bytes& message : std::exchange(link.outbox, {})) {
-    if (!frame.empty() &&
-        (frame.size() + message.size() > kFrameTarget || messages == kMessagesMax)) {
-      sealed += link.channel.seal(std::exchange(frame, {}));
-      messages = 0;
-    }
-    frame += message;
-    ++messages;
-  }
-  if (!frame.empty()) sealed += link.channel.seal(frame);
-  if (sealed.empty()) return;
-  link.sent = now;
-  if (std::exchange(link.asks, false) && !link.asked) link.asked = now;
-  output_.sends.push_back({link.id, std::move(sealed)});
-}
-
-Output Peer::take_output() { return std::exchange(output_, {}); }
 
 std::optional<Instant> Peer::wake_at() const {
-  std::optional<Instant> earliest = walk_at_;
-  keep_earliest(earliest, store_cursors_at_);
-  keep_earliest(earliest, seek_at_);
-  keep_earliest(earliest, seed_schedule_.wake_at());
-  keep_earliest(earliest, readiness_.wake_at());
-  keep_earliest(earliest, compare_at_);
-  keep_earliest(earliest, comparer_.wake_at());
-  if (surveys_on_) keep_earliest(earliest, now_);
-  for (const auto* entry : near_) keep_earliest(earliest, entry->second.dial_at);
-  for (const auto& [id, join] : joins_) keep_earliest(earliest, join.opened + kHandshakeMax);
-  if (!targets_.empty()) keep_earliest(earliest, membership_.wake_at());
-  for (const auto& [id, link] : links_) keep_due(earliest, *link);
+  std::optional<Instant> earliest = parts_->replicator.wake_at(last_event_);
+  crdt::keep_earliest(earliest, parts_->dialer.wake_at());
+  crdt::keep_earliest(earliest, parts_->detector.wake_at());
+  crdt::keep_earliest(earliest, parts_->ownership.wake_at());
+  crdt::keep_earliest(earliest, parts_->seeds.wake_at());
+  crdt::keep_earliest(earliest, parts_->joins.wake_at());
+  crdt::keep_earliest(earliest, parts_->supervisor.wake_at());
   return earliest;
 }
+
+void Peer::update_topology(Instant now) {
+  const Topology::Change change = parts_->topology.update();
+  parts_->dialer.on_neighbors_changed(now, change.added, change.dropped);
+  if (!change.mode_changed) return;
+  parts_->detector.set_sparse(parts_->topology.sparse());
+  parts_->replicator.tree().reset();
+}
+
+void Peer::update_liveness(Instant now) {
+  const PublicKey& key = parts_->self.key;
+  const bool eligible =
+      !roster().joining(key) && !roster().removed(key) && parts_->repository.catching_up().empty();
+  parts_->detector.set_ready(now, parts_->ownership.update(now, eligible));
+  for (const MemberId member : parts_->detector.flush()) {
+    Link* link = parts_->detector.apply_change(member);
+    if (link != nullptr) parts_->supervisor.drop(now, *link, "it was declared dead");
+  }
+}
+
+void Peer::relay(std::uint64_t seq, const crdt::Change& change) {
+  parts_->roster_sync.on_stored(change);
+  parts_->replicator.pushes().relay(seq, change);
+}
+
+void Peer::set_secrets(std::uint64_t signing_mark, crdt::Bytes member_secrets) {
+  parts_->joins.set_member_secrets(std::move(member_secrets));
+  if (parts_->profiles.set_signing_fingerprint(signing_mark)) {
+    parts_->replicator.announcer().announce_later();
+  }
+}
+
+Peer::Reach Peer::reach() const {
+  const PeerTable::Peers& peers = parts_->peers.all();
+  const auto linked =
+      std::ranges::count_if(peers, [](const auto& entry) { return entry.second.link != nullptr; });
+  return {peers.size(), static_cast<std::size_t>(linked)};
+}
+
+std::uint16_t Peer::keep_days_max() const {
+  std::uint16_t longest = 0;
+  for (const auto& [key, peer] : parts_->peers.all()) {
+    longest = std::max(longest, parts_->profiles.keep_days(key));
+  }
+  return longest;
+}
+
+std::optional<PublicKey> Peer::stranger() const {
+  const std::optional<PublicKey> key = parts_->unknown.last_rejected(last_event_);
+  const bool joined_since = key && parts_->peers.find(*key) != nullptr;
+  return joined_since ? std::nullopt : key;
+}
+
+// The remaining methods only forward.
+
+void Peer::push(std::uint64_t seq, const crdt::Change& change) {
+  parts_->replicator.pushes().push(seq, change);
+}
+crdt::Result<void> Peer::submit(const crdt::Record& entry) {
+  return parts_->roster_sync.submit(entry);
+}
+Output Peer::take_output() { return std::exchange(parts_->output, {}); }
+
+void Peer::tell_wall(crdt::WallTime now) { wall_ = now; }
+void Peer::limit_horizon(const crdt::HorizonLimit& limit) {
+  parts_->replicator.retention().set_limit(limit);
+}
+void Peer::set_willing(bool willing) { parts_->ownership.set_willing(willing); }
+
+bool Peer::awaited(std::uint64_t seq) const { return parts_->writes.awaited(seq); }
+void Peer::inquire(Instant now, std::uint64_t seq) { parts_->writes.inquire(now, seq); }
+std::vector<Holder> Peer::holders(std::uint64_t seq) const { return parts_->writes.holders(seq); }
+std::vector<std::string> Peer::missing(Census& census) {
+  return parts_->writes.missing(last_event_, census);
+}
+bool Peer::complete() const { return parts_->writes.complete(); }
+bool Peer::has_heard_all() const { return parts_->peers.synchronized(); }
+bool Peer::pushes_to_all() const { return parts_->writes.pushes_to_all(); }
+
+bool Peer::on_duty(std::string_view key, const Requirement& required) const {
+  return parts_->ownership.owns(key, required);
+}
+bool Peer::all_support(std::string_view feature, std::uint16_t version) const {
+  return parts_->ownership.all_support(feature, version);
+}
+bool Peer::has_substitute() const { return parts_->ownership.has_substitute(); }
+
+std::vector<PeerStatus> Peer::status() const { return parts_->status.build(last_event_); }
+const Roster& Peer::roster() const { return parts_->roster; }
+const Standing* Peer::self() const { return parts_->roster_sync.own_status(); }
+std::uint64_t Peer::incarnation() const { return parts_->detector.membership().incarnation(); }
+bool Peer::doubled() const { return parts_->profiles.self_duplicated(last_event_); }
+std::uint64_t Peer::rollbacks_found() const {
+  return parts_->replicator.catch_up().rollbacks_found();
+}
+std::uint64_t Peer::roster_refusals() const { return parts_->refusals.count(); }
+const std::deque<std::string>& Peer::last_refusals() const { return parts_->refusals.recent(); }
+const Comparer& Peer::comparer() const { return parts_->replicator.anti_entropy().comparer(); }
+std::uint64_t Peer::compare_octets() const { return parts_->replicator.comparison_bytes(); }
+std::uint64_t Peer::united() const { return parts_->replicator.anti_entropy().documents_united(); }
 
 }  // namespace gossip

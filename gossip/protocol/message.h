@@ -257,7 +257,7 @@ struct MemberAddress {
 };
 
 // Where the sender and the members that it is linked with accept connections. Sent only in clusters
-// that use seeds (gossip/peer/address_book.h).
+// that use seeds (gossip/cluster/address_book.h).
 struct Addresses {
   std::vector<MemberAddress> entries;
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "crdt/base/bytes.h"
@@ -22,6 +23,9 @@ struct Notice {
 };
 
 struct Output {
+  void info(std::string text) { notices.push_back({Severity::kInfo, std::move(text)}); }
+  void warn(std::string text) { notices.push_back({Severity::kWarning, std::move(text)}); }
+
   std::vector<Send> sends;
   std::vector<LinkId> closes;
   std::vector<std::string> dials;  // Addresses; see also gossip/protocol/seed_dial.h.

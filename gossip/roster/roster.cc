@@ -109,6 +109,11 @@ const Standing* Roster::find(const PublicKey& key) const {
   return found == members_.end() ? nullptr : &found->second;
 }
 
+bool Roster::joining(const PublicKey& key) const {
+  const Standing* standing = find(key);
+  return standing != nullptr && standing->member.state == RosterState::kJoining;
+}
+
 bool Roster::removed(const PublicKey& key) const {
   const Standing* standing = find(key);
   return standing != nullptr && standing->member.state == RosterState::kRemoved;

@@ -55,6 +55,7 @@ class Roster {
 
   [[nodiscard]] const std::map<PublicKey, Standing>& members() const { return members_; }
   [[nodiscard]] const Standing* find(const PublicKey& key) const;
+  [[nodiscard]] bool joining(const PublicKey& key) const;
   [[nodiscard]] bool removed(const PublicKey& key) const;
   // The entry that says so. REQUIRES removed().
   [[nodiscard]] crdt::Record removal_of(const PublicKey& key) const;

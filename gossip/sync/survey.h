@@ -13,7 +13,7 @@
 //            kPartNames    ->               that by name and context
 //
 //          Then both know both contexts of whatever differs. Each sends what the other lacks, and
-//          the other knows what will come: nobody asks for it (gossip/peer/survey.cc).
+//          the other knows what will come: nobody asks for it (gossip/recovery/reconciler.h).
 // Laws     ours().head is where the log stood before the first name was read. What was read covers
 //          what was held then: no context shrinks but by a repair, which writes a new row of the
 //          log; and what differs is named by its key, however it has changed since. So whoever gets

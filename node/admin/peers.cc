@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "gossip/roster/join.h"
 #include "gossip/roster/letters.h"
 #include "gossip/roster/token.h"
 #include "node/admin/audit.h"

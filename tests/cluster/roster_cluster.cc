@@ -8,6 +8,7 @@
 #include <thread>
 
 #include "crdt/base/check.h"
+#include "gossip/roster/join.h"
 #include "node/cli/cluster/operator_key.h"
 #include "node/cli/common/admin_client.h"
 #include "node/cli/harness/loopback_port.h"

@@ -16,6 +16,7 @@ const std::vector<std::string_view> kFolderOrder = {
     "crdt/repository/components",
 
     "gossip/crypto", "gossip/protocol", "gossip/swim", "gossip/roster", "gossip/sync",
+    "gossip/link", "gossip/cluster", "gossip/send", "gossip/recovery", "gossip/receive",
     "gossip/peer",
 
     "slack/text", "slack/inbound", "slack/outbound", "slack/feature",

@@ -7,6 +7,7 @@
 
 #include "crdt/codec/codec.h"
 #include "gossip/protocol/wire.h"
+#include "gossip/sync/log_receiver.h"
 #include "tests/support/gossip/hostile_peer.h"
 
 namespace {

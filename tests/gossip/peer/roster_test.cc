@@ -5,6 +5,7 @@
 #include <set>
 
 #include "gossip/peer/peer.h"
+#include "gossip/roster/join.h"
 #include "tests/support/gossip/mesh.h"
 #include "tests/support/gossip/roster_entries.h"
 
@@ -468,7 +469,7 @@ TEST(PeerRoster, TwoProcessesWithOneKeyStopSayingInTurnsWhereTheyAre) {
     roster.deliver();
   }
   EXPECT_LE(member().version, 1 + kWords + 1);
-  for (int i = 0; i < 20 && member().address != "1"; ++i) roster.mesh.pass(1s);
+  for (int i = 0; i < 20 && member().address != "1"; ++i) roster.mesh.pass(std::chrono::seconds(1));
   EXPECT_EQ(member().address, "1") << "the copy is gone";
 }
 

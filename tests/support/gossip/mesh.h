@@ -19,6 +19,7 @@
 #include "crdt/document/edit.h"
 #include "crdt/repository/repository.h"
 #include "gossip/peer/peer.h"
+#include "gossip/roster/join.h"
 #include "node/engine/memory_store.h"
 #include "simulation/cluster/link_tap.h"
 

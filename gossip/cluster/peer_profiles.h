@@ -1,0 +1,67 @@
+// Tracks the settings that peers announce about themselves, and warns about misconfiguration:
+// different secrets, and two processes that use one key.
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <optional>
+
+#include "crdt/base/instant.h"
+#include "gossip/link/link.h"
+#include "gossip/link/local_node.h"
+#include "gossip/link/state_map.h"
+#include "gossip/protocol/message.h"
+#include "gossip/protocol/output.h"
+
+namespace gossip {
+
+class PeerProfiles {
+ public:
+  // How long a duplicate identity stays reported. A displaced process redials within ten seconds.
+  static constexpr std::chrono::minutes kDuplicateFor{1};
+
+  PeerProfiles(const LocalNode& self, Output& output)
+      : self_(self), output_(output), signing_fingerprint_(self.config.signing_mark) {}
+
+  // This node's own Hello. `head` is the head of its log.
+  [[nodiscard]] Hello hello(std::uint64_t head) const;
+  // Returns whether the fingerprint changed.
+  bool set_signing_fingerprint(std::uint64_t fingerprint);
+  // Fills in the fields of a Linked message for `peer` that concern identities and secrets.
+  void describe(crdt::Instant now, const PublicKey& peer, Linked& linked) const;
+
+  void on_hello(crdt::Instant now, const PeerConfig& peer, const Hello& hello);
+  // The roster assigns task-number suffixes, so they are compared only if `in_roster` is false.
+  void warn_about_mismatches(const Link& link, bool in_roster);
+  void on_linked(crdt::Instant now, const Link& link, const Linked& linked);
+
+  [[nodiscard]] SecretMarks own_secrets() const;
+  [[nodiscard]] SecretMarks secrets(const PublicKey& peer) const {
+    return peers_.get(peer).secrets;
+  }
+  [[nodiscard]] std::uint16_t keep_days(const PublicKey& peer) const {
+    return peers_.get(peer).keep_days;
+  }
+  // Whether two processes have recently alternated under the key of `peer`.
+  [[nodiscard]] bool duplicated(crdt::Instant now, const PublicKey& peer) const;
+  // Whether another peer has recently reported the same about this node.
+  [[nodiscard]] bool self_duplicated(crdt::Instant now) const;
+
+ private:
+  struct Profile {
+    std::uint16_t keep_days = 0;
+    SecretMarks secrets;
+    crdt::ReplicaId epoch;
+    crdt::ReplicaId previous_epoch;
+    std::optional<crdt::Instant> duplicated_at;
+  };
+
+  const LocalNode& self_;
+  Output& output_;
+  std::uint64_t signing_fingerprint_;
+  bool signing_fingerprint_changed_ = false;  // A Hello that was sent earlier may be out of date.
+  StateMap<PublicKey, Profile> peers_;
+  std::optional<crdt::Instant> self_duplicated_at_;
+};
+
+}  // namespace gossip

@@ -1,0 +1,53 @@
+#include "gossip/cluster/work_ownership.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "crdt/base/planted.h"
+
+namespace gossip {
+
+bool WorkOwnership::update(crdt::Instant now, bool eligible) {
+  const bool synchronized = peers_.synchronized();
+  readiness_.update(now, {willing_ && eligible, synchronized || caught_up(), synchronized});
+  return readiness_.announced();
+}
+
+bool WorkOwnership::owns(std::string_view key, const Requirement& required) const {
+  // A link may have closed earlier in this batch, after readiness was last updated.
+  if (!readiness_.working() || !caught_up()) return false;
+  const Membership& membership = detector_.membership();
+  const MemberId self = member_of(self_.key);
+  std::vector<MemberId> ready{self};
+  for (const auto& [id, member] : membership.members()) {
+    if (member.state == Liveness::kAlive && member.ready) ready.push_back(id);
+  }
+  return owner_of(key, qualified(std::move(ready), membership.features(), required)) == self;
+}
+
+bool WorkOwnership::has_substitute() const {
+  const Membership& membership = detector_.membership();
+  return std::ranges::any_of(membership.members(), [&](const auto& entry) {
+    const FeatureVersions& theirs = membership.features().of(entry.first);
+    const auto runs = [&](const auto& own) { return version_of(theirs, own.first) >= own.second; };
+    return entry.second.state == Liveness::kAlive && entry.second.ready &&
+           std::ranges::all_of(self_.config.features, runs);
+  });
+}
+
+bool WorkOwnership::all_support(std::string_view feature, std::uint16_t version) const {
+  const FeatureDirectory& features = detector_.membership().features();
+  return std::ranges::all_of(peers_.all(), [&](const auto& entry) {
+    return version_of(features.of(member_of(entry.first)), feature) >= version;
+  });
+}
+
+bool WorkOwnership::caught_up() const {
+  return std::ranges::all_of(peers_.neighbors(), [&](const RemotePeer* peer) {
+    return (peer->link != nullptr && peer->link->receiver.live()) ||
+           (!detector_.alive(peer->key()) && !crdt::planted(crdt::Bug::kDeadPeerAwaited));
+  });
+}
+
+}  // namespace gossip

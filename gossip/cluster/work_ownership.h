@@ -1,0 +1,45 @@
+// Decides which background work this node owns, by rendezvous hashing over the ready members.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "crdt/base/instant.h"
+#include "gossip/cluster/failure_detector.h"
+#include "gossip/cluster/peer_table.h"
+#include "gossip/link/local_node.h"
+#include "gossip/swim/duty.h"
+#include "gossip/swim/readiness.h"
+
+namespace gossip {
+
+class WorkOwnership {
+ public:
+  WorkOwnership(const LocalNode& self, const PeerTable& peers, const FailureDetector& detector)
+      : self_(self), peers_(peers), detector_(detector) {}
+
+  void set_willing(bool willing) { willing_ = willing; }
+
+  // `eligible` means that this node is a full member and its store is not catching up. Returns
+  // whether the node should announce that it is ready.
+  [[nodiscard]] bool update(crdt::Instant now, bool eligible);
+  [[nodiscard]] std::optional<crdt::Instant> wake_at() const { return readiness_.wake_at(); }
+
+  // See the methods on_duty(), has_substitute() and all_support() of Peer.
+  [[nodiscard]] bool owns(std::string_view key, const Requirement& required) const;
+  [[nodiscard]] bool has_substitute() const;
+  [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
+
+ private:
+  // Whether every live neighbor has been scanned to the end of its log.
+  [[nodiscard]] bool caught_up() const;
+
+  const LocalNode& self_;
+  const PeerTable& peers_;
+  const FailureDetector& detector_;
+  bool willing_ = true;
+  Readiness readiness_;
+};
+
+}  // namespace gossip

@@ -1,0 +1,47 @@
+// The deadlines of one link: pings, rekeying, and progress on requested data.
+#pragma once
+
+#include <chrono>
+#include <optional>
+
+#include "crdt/base/instant.h"
+
+namespace gossip {
+
+class LinkTimers {
+ public:
+  // Limits how much past traffic a stolen key can decrypt. gossip/crypto/link_cipher.h also rekeys
+  // by volume.
+  static constexpr std::chrono::hours kRekeyAfter{1};
+
+  LinkTimers(crdt::Instant now, std::chrono::milliseconds ping_after)
+      : ping_after_(ping_after), sent_at_(now), rekeyed_at_(now) {}
+
+  void on_sent(crdt::Instant now, bool expects_reply);
+  void on_received() { unanswered_since_.reset(); }
+
+  // Returns true once per unanswered request. With `ping_when_idle`, also after a pause in sending.
+  [[nodiscard]] bool take_ping_due(crdt::Instant now, bool ping_when_idle);
+  [[nodiscard]] bool take_rekey_due(crdt::Instant now);
+  // Whether a request and the ping after it both went unanswered.
+  [[nodiscard]] bool unresponsive(crdt::Instant now) const;
+
+  // Starts or extends the deadline for data that this node has requested.
+  void expect_progress(crdt::Instant now);
+  void stop_expecting_progress() { stalled_at_.reset(); }
+  [[nodiscard]] bool stalled(crdt::Instant now) const { return stalled_at_ && *stalled_at_ <= now; }
+
+  // The next deadline, apart from idle_ping_at().
+  [[nodiscard]] crdt::Instant wake_at() const;
+  [[nodiscard]] crdt::Instant idle_ping_at() const { return sent_at_ + ping_after_; }
+
+ private:
+  std::chrono::milliseconds ping_after_;
+  std::optional<crdt::Instant> unanswered_since_;
+  crdt::Instant pinged_at_{};
+  crdt::Instant sent_at_;
+  crdt::Instant rekeyed_at_;
+  std::optional<crdt::Instant> stalled_at_;
+};
+
+}  // namespace gossip

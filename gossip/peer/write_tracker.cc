@@ -1,0 +1,108 @@
+#include "gossip/peer/write_tracker.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "crdt/base/planted.h"
+
+namespace gossip {
+
+bool WriteTracker::awaited(std::uint64_t seq) const {
+  return std::ranges::any_of(links_, [&](const auto& entry) {
+    return entry.second.sender.awaits(seq) && detector_.alive(entry.second.key());
+  });
+}
+
+void WriteTracker::inquire(crdt::Instant now, std::uint64_t seq) {
+  if (topology_.sparse()) query_.start_if_needed(now, seq);
+}
+
+std::vector<Holder> WriteTracker::holders(std::uint64_t seq) const {
+  std::vector<Holder> all;
+  for (const auto& [key, peer] : peers_.all()) {
+    if (!counts(peer)) continue;
+    const bool acknowledged = peer.link != nullptr && (peer.link->sender.holds(seq) ||
+                                                       crdt::planted(crdt::Bug::kHeldOnFaith));
+    const bool confirmed = topology_.sparse() && query_.confirmed(key).seq >= seq;
+    all.push_back({peer.config.name, acknowledged || confirmed});
+  }
+  return all;
+}
+
+bool WriteTracker::complete() const {
+  return std::ranges::all_of(peers_.all(), [&](const auto& entry) {
+    const RemotePeer& peer = entry.second;
+    return peer.link != nullptr || !counts(peer) || (!peer.neighbor && detector_.alive(peer.key()));
+  });
+}
+
+bool WriteTracker::pushes_to_all() const {
+  return std::ranges::all_of(peers_.neighbors(), [](const RemotePeer* peer) {
+    return peer->link != nullptr && peer->link->sender.live();
+  });
+}
+
+std::vector<std::string> WriteTracker::missing(crdt::Instant now, Census& census) {
+  return topology_.sparse() ? missing_by_query(now, census) : missing_in_mesh(census);
+}
+
+bool WriteTracker::counts(const RemotePeer& peer) const {
+  return peer.link != nullptr || !roster_.joining(peer.key());
+}
+
+// First this node receives every peer's log up to its recorded head. Then every peer must store the
+// local log up to the head that it had at that moment.
+std::vector<std::string> WriteTracker::missing_in_mesh(Census& census) const {
+  std::vector<std::string> away;
+  std::vector<std::string> behind;
+  bool all_recorded = true;
+  std::map<PublicKey, std::uint64_t> heads;
+  for (const auto& [key, peer] : peers_.all()) {
+    if (!counts(peer)) continue;
+    const Link* link = peer.link;
+    if (link == nullptr || link->catching_up || !link->sender.live() || !link->receiver.live()) {
+      away.push_back(peer.config.name);
+      continue;
+    }
+    heads[key] = link->their_head;
+    const auto head = census.heads.find(key);
+    all_recorded = all_recorded && head != census.heads.end();
+    const bool received = head != census.heads.end() && link->receiver.position() >= head->second;
+    if (!received || (census.ours && !link->sender.settled(*census.ours))) {
+      behind.push_back(peer.config.name);
+    }
+  }
+  if (!away.empty() || !all_recorded) {
+    census = away.empty() ? Census{std::move(heads), {}} : Census{};
+    return away.empty() ? behind : away;
+  }
+  if (census.ours || !behind.empty()) return behind;
+  census.ours = repository_.head();
+  return missing_in_mesh(census);
+}
+
+// The same two phases: a reply to the first query proves that the peer's data has arrived.
+std::vector<std::string> WriteTracker::missing_by_query(crdt::Instant now, Census& census) {
+  std::vector<std::string> away;
+  std::vector<std::string> behind;
+  for (const auto& [key, peer] : peers_.all()) {
+    if (!counts(peer)) continue;
+    if (!detector_.alive(key)) away.push_back(peer.config.name);
+    const HolderQuery::Confirmed& confirmed = query_.confirmed(key);
+    const bool received = census.asked && confirmed.query >= *census.asked;
+    if (!received || (census.ours && confirmed.seq < *census.ours))
+      behind.push_back(peer.config.name);
+  }
+  if (!away.empty()) {
+    census = {};
+    return away;
+  }
+  if (behind.empty() && census.ours) return {};
+  if (behind.empty()) census.ours = repository_.head();
+  const std::uint32_t number = query_.start(now);
+  if (!census.asked) census.asked = number;
+  return behind.empty() ? missing_by_query(now, census) : behind;
+}
+
+}  // namespace gossip

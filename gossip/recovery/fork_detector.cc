@@ -1,0 +1,163 @@
+#include "gossip/recovery/fork_detector.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <tuple>
+#include <utility>
+
+#include "crdt/base/deadline.h"
+#include "crdt/document/fork.h"
+
+namespace gossip {
+namespace {
+
+// Waiting requests per suspected document: one for each open offer, and as many for repairs.
+constexpr std::size_t kWaitingRequestsMax = 2 * LogSender::kOffersMax;
+
+// The answer contains the request's version vector, so that must fit in a document.
+bool has_oversized_vector(const Want& want) {
+  constexpr std::size_t kEntriesMax = crdt::Document::kOctetsMax / crdt::Document::kEntryOctets;
+  return std::ranges::any_of(want.documents, [](const DocumentContext& document) {
+    return document.context.entries().size() > kEntriesMax;
+  });
+}
+
+}  // namespace
+
+using crdt::Instant;
+
+void ForkDetector::start(Instant now) {
+  if (!started_at_) started_at_ = now;
+}
+
+ForkDetector::ResumeCheck ForkDetector::check_resume(Instant now, Link& link,
+                                                     const Resume& resume) {
+  State& state = states_[link.id];
+  for (auto& [key, suspected] : state.suspects) suspected.requests.clear();
+  // The cursor is evidence only until this link has carried local writes.
+  const bool first = std::exchange(state.blocks_scan, false) || !link.resume_received;
+  if (resume.cursor.run != self_.epoch || !first || forked_) return ResumeCheck::kConsistent;
+  if (resume.cursor.seq > repository_.head()) return ResumeCheck::kForked;
+  const std::string key = unacknowledged_.begun_by(resume.cursor.seq);
+  if (key.empty()) return ResumeCheck::kConsistent;
+  state.blocks_scan = true;
+  suspect(now, link, key).claimed = unacknowledged_.find(key)->until;
+  return ResumeCheck::kSuspected;
+}
+
+LinkResult ForkDetector::screen_request(Instant now, Link& link, const Want& want) {
+  if (has_oversized_vector(want))
+    return LinkError{"it sent a version vector with too many entries"};
+  Want safe = want;
+  std::erase_if(safe.documents, [&](const DocumentContext& document) {
+    const Unshared::Part* part = forked_ ? nullptr : unacknowledged_.find(document.key);
+    if (part == nullptr || document.context.of(self_.epoch) <= part->behind) return false;
+    std::vector<DocumentContext>& waiting = suspect(now, link, document.key).requests;
+    if (waiting.size() < kWaitingRequestsMax) waiting.push_back(document);
+    return true;
+  });
+  if (!answers_.enqueue(link, safe)) return LinkError{"it requested too many items"};
+  return std::nullopt;
+}
+
+bool ForkDetector::proves_fork(const crdt::DocumentDelta& pushed) {
+  const std::uint64_t claimed = pushed.delta.advance.of(self_.epoch);
+  if (forked_ || claimed == 0) return false;
+  const auto document = repository_.document(pushed.key);
+  return document && claimed > (*document)->context().of(self_.epoch);
+}
+
+bool ForkDetector::proves_fork(const Link& link, const std::string& key,
+                               const crdt::Fragment& fragment) {
+  if (forked_) return false;
+  const auto document = repository_.document(key);
+  if (!document) return false;
+  const crdt::ReplicaId self = self_.epoch;
+  const auto& suspected = states_.get(link.id).suspects;
+  const auto found = suspected.find(key);
+  if (found != suspected.end() && fragment.context.of(self) < found->second.claimed) return true;
+  const Unshared::Part* part = unacknowledged_.find(key);
+  const std::uint64_t common = part == nullptr ? (*document)->context().of(self) : part->behind;
+  return crdt::forked(**document, fragment, self, std::max(common, fragment.asker.of(self)));
+}
+
+LinkResult ForkDetector::recover(Instant now, const Link& witness) {
+  const int factor = witness.store_key() == repository_.witness() ? kSameWitnessFactor : 1;
+  if (!started_at_ || now - *started_at_ < factor * self_.config.run_min) {
+    return LinkError{"it reported changes that this process never made"};
+  }
+  forked_ = true;
+  std::map<std::string, std::uint64_t> common;
+  for (const auto& [key, part] : unacknowledged_.parts()) common.emplace(key, part.behind);
+  const crdt::ReplicaId new_author{rng_.next() | 1};
+  if (!common.empty()) repository_.ascribe(common, unacknowledged_.since(), new_author);
+  unacknowledged_ = {};
+  repository_.disown_run(witness.store_key());
+  repository_.want_new_run();
+  const std::string finding = "this machine was restored from a memory snapshot, or " +
+                              witness.name +
+                              " is faulty: it has changes by this process that are missing here";
+  repository_.set_catching_up(finding);
+  announcer_.announce_now(now);
+  output_.warn(finding + "; keeping recent writes and starting a new epoch");
+  return std::nullopt;
+}
+
+void ForkDetector::clear(Link& link, const std::string& key) {
+  State& state = states_[link.id];
+  const auto cleared = state.suspects.extract(key);
+  if (cleared.empty()) return;
+  std::ignore = answers_.enqueue(link, {cleared.mapped().requests, {}});
+  if (!state.suspects.empty()) return;
+  state.expires_at.reset();
+  if (!std::exchange(state.blocks_scan, false)) return;
+  unacknowledged_.shared_up_to(link.resume_received->cursor.seq);
+  offers_.start_scan(link);
+}
+
+void ForkDetector::repeat_requests(Link& link) {
+  for (const auto& [key, suspected] : states_.get(link.id).suspects) request(link, key);
+}
+
+void ForkDetector::tick(Instant now, Link& link) {
+  const State& state = states_.get(link.id);
+  if (!state.expires_at || now < *state.expires_at) return;
+  while (!state.suspects.empty()) {
+    const std::string key = state.suspects.begin()->first;
+    clear(link, key);
+  }
+}
+
+std::optional<Instant> ForkDetector::wake_at() const {
+  std::optional<Instant> earliest;
+  for (const auto& [id, state] : states_) crdt::keep_earliest(earliest, state.expires_at);
+  return earliest;
+}
+
+ForkDetector::Suspect& ForkDetector::suspect(Instant now, Link& link, const std::string& key) {
+  State& state = states_[link.id];
+  if (!state.expires_at) state.expires_at = now + kSuspectFor;
+  const auto [entry, added] = state.suspects.try_emplace(key);
+  if (added) request(link, key);
+  return entry->second;
+}
+
+// The vector omits the peer's epoch. Otherwise the peer could suspect a fork too, and both would wait.
+void ForkDetector::request(Link& link, const std::string& key) {
+  crdt::VersionVector common;
+  const Unshared::Part* part = unacknowledged_.find(key);
+  if (part != nullptr && part->behind > 0) common.advance(self_.epoch, part->behind);
+  link.send(Want{{{key, std::move(common)}}, {}});
+}
+
+void report_fork_witness(const crdt::Repository& repository, const PeerTable& peers,
+                         Refusals& refusals) {
+  for (const auto& [key, peer] : peers.all()) {
+    if (view_of(key.bytes) != repository.witness()) continue;
+    refusals.record(peer.config.name +
+                    " reported changes by this peer that were missing here, so a new epoch began; "
+                    "unless this machine was restored from a snapshot, that peer is faulty");
+  }
+}
+
+}  // namespace gossip

@@ -1,0 +1,61 @@
+#include "gossip/recovery/repairer.h"
+
+#include <utility>
+
+namespace gossip {
+
+void Repairer::request(Link& link) {
+  if (repository_.damages().empty() && repository_.damaged_records().empty()) return;
+  const crdt::Bytes peer = link.store_key();
+  Requests& open = states_[link.id];
+  Want want;
+  for (const auto& [key, damage] : repository_.damages()) {
+    if (open.documents.size() >= kRequestsMax) break;
+    if (damage.asked.contains(peer) || open.documents.contains(key)) continue;
+    crdt::VersionVector context;  // Empty while nothing of the document can be trusted.
+    if (damage.healed) {
+      const auto document = repository_.document(key);
+      if (!document) continue;  // It is corrupt again. The next batch requests it.
+      context = (*document)->context();
+    }
+    want.documents.push_back({key, std::move(context)});
+    open.documents.insert(key);
+  }
+  for (const auto& [key, lacking] : repository_.damaged_records()) {
+    if (!lacking.contains(peer) && open.records.insert(key).second) want.records.push_back(key);
+  }
+  link.request(std::move(want));
+}
+
+void Repairer::on_document(const Link& link, const std::string& key,
+                           const crdt::Fragment* fragment) {
+  states_[link.id].documents.erase(key);
+  const auto repaired = repository_.heal(key, link.store_key(), sources(), fragment);
+  if (!repaired) output_.warn("cannot repair document " + key + ": " + repaired.error().message);
+}
+
+void Repairer::on_merge_failed(const Link& link, const std::string& key) {
+  states_[link.id].documents.erase(key);
+  repository_.owe(key, link.store_key());
+}
+
+bool Repairer::on_record(const Link& link, const crdt::Bytes& key) {
+  return states_[link.id].records.erase(key) > 0;
+}
+
+void Repairer::on_record_lacking(const Link& link, const crdt::Bytes& key) {
+  if (on_record(link, key)) repository_.heal_record_without(key, link.store_key(), sources());
+}
+
+bool Repairer::unreadable(const std::string& key) const {
+  const auto damage = repository_.damages().find(key);
+  return damage != repository_.damages().end() && !damage->second.healed;
+}
+
+std::set<crdt::Bytes> Repairer::sources() const {
+  std::set<crdt::Bytes> keys;
+  for (const RemotePeer* peer : peers_.neighbors()) keys.emplace(view_of(peer->key().bytes));
+  return keys;
+}
+
+}  // namespace gossip

@@ -1,0 +1,135 @@
+#include "gossip/send/roster_sync.h"
+
+#include <algorithm>
+
+#include "crdt/base/planted.h"
+#include "gossip/roster/entry.h"
+#include "gossip/roster/invitation.h"
+#include "gossip/roster/token.h"
+
+namespace gossip {
+
+void RosterSync::load() {
+  const Config& config = self_.config;
+  // This drops all cursors, so that entries refused under the old keys are offered again.
+  const OperatorsHash hash = hash_of(config.operators);
+  if (!config.operators.empty() && repository_.judged_by(view_of(hash))) {
+    output_.info("the operator keys changed since the last start; rescanning all peers");
+  }
+  for (const char kind : {kRosterKind, kInvitationKind}) {
+    if (kind == kInvitationKind && crdt::planted(crdt::Bug::kInvitationsForgotten)) continue;
+    const auto scanned = repository_.scan_records(
+        crdt::BytesView(&kind, 1), [&](crdt::BytesView key, crdt::BytesView value) {
+          roster_.insert({crdt::Bytes(key), crdt::Bytes(value)});
+          return true;
+        });
+    if (!scanned) output_.warn("cannot read the whole roster: " + scanned.error().message);
+  }
+  for (const crdt::Record& entry : config.roster) {
+    const auto stored = repository_.record(entry.key);
+    if (stored && *stored) continue;
+    if (const auto published = publish(entry); !published) {
+      output_.warn("cannot use a roster entry from the membership file: " +
+                   published.error().message);
+    }
+  }
+  const Standing* own = own_status();
+  if (own != nullptr && config.letter != 0 && own->member.letter != config.letter) {
+    output_.info("using the roster's task-number suffix " + std::string(1, own->member.letter) +
+                 " instead of the configured one; to change it, run `muster peers letter`");
+  }
+}
+
+crdt::Result<void> RosterSync::publish(const crdt::Record& entry) {
+  if (const auto fault = roster_.judge(entry)) return crdt::Error(*fault);
+  const crdt::Change change{{}, {entry}};
+  const auto outcome = repository_.apply(change);
+  if (!outcome) return outcome.error();
+  roster_.insert(entry);
+  if (outcome->seq != 0) pushes_.push(outcome->seq, change);
+  return {};
+}
+
+crdt::Result<void> RosterSync::submit(const crdt::Record& entry) {
+  if (!Roster::concerns(entry)) return crdt::Error("the record is not a roster entry");
+  if (const auto fault = roster_.judge(entry)) {
+    refusals_.report(*fault);
+    return crdt::Error(*fault);
+  }
+  return publish(entry);
+}
+
+// The peer may have joined through a sponsor that failed before it could replicate the entry.
+bool RosterSync::admit(const PublicKey& key, const std::vector<crdt::Record>& lineage,
+                       crdt::WallTime wall) {
+  if (lineage.empty() || roster_.find(key) != nullptr) return false;
+  if (!std::ranges::all_of(lineage, Roster::concerns)) return false;
+  Roster trial = roster_;
+  for (const crdt::Record& record : lineage) trial.insert(record);
+  const Standing* status = trial.find(key);
+  if (status == nullptr || !trial.vouched_for(key, wall)) return false;
+  for (const crdt::Record& record : lineage) {
+    if (const auto published = publish(record); !published) {
+      refusals_.report(published.error().message);
+      return false;
+    }
+  }
+  output_.info("added " + status->member.name + " to the roster: it joined through another peer");
+  return true;
+}
+
+std::optional<crdt::Change> RosterSync::strip_invalid(const std::string& sender,
+                                                      const crdt::Change& change) {
+  bool any_invalid = false;
+  for (const crdt::Record& record : change.records) {
+    if (const auto fault = roster_.judge(record)) {
+      refusals_.report(*fault + "; " + sender + " forwarded it");
+      any_invalid = true;
+    }
+  }
+  if (!any_invalid) return std::nullopt;
+  crdt::Change valid = change;
+  std::erase_if(valid.records,
+                [&](const crdt::Record& record) { return roster_.judge(record).has_value(); });
+  return valid;
+}
+
+void RosterSync::on_stored(const crdt::Change& change) {
+  for (const crdt::Record& record : change.records) {
+    if (Roster::concerns(record)) roster_.insert(record);
+  }
+}
+
+bool RosterSync::awaits_activation() const {
+  const Standing* own = own_status();
+  if (own == nullptr || !repository_.catching_up().empty()) return false;
+  return own->member.state == RosterState::kJoining ||
+         (crdt::planted(crdt::Bug::kDrainUndone) && own->member.state != RosterState::kActive);
+}
+
+void RosterSync::update_own_entry(crdt::Instant now, bool activate) {
+  const Config& config = self_.config;
+  const Standing* own = own_status();
+  if (own == nullptr || own->member.state == RosterState::kRemoved) return;
+  const bool moved = !config.address.empty() && config.address != own->member.address &&
+                     now >= correct_address_at_;
+  if (!activate && !moved) return;
+  Member next = roster_.successor(self_.key);
+  if (next.version > kSelfVersionMax) return;  // Only an operator may sign higher versions.
+  if (activate) next.state = RosterState::kActive;
+  if (moved) {
+    next.address = config.address;
+    if (address_pause_ > kAddressPauseMin) {
+      output_.warn("reset this peer's address in the roster to " + config.address + " from " +
+                   own->member.address + "; check whether a copy of this peer is running there");
+    }
+    correct_address_at_ = now + address_pause_;
+    address_pause_ = std::min(2 * address_pause_, kAddressPauseMax);
+  }
+  const RosterEntry entry = sign_as_self(config.cluster, next, config.identity);
+  if (const auto published = publish(to_record(config.cluster, entry)); !published) {
+    output_.warn("cannot update this peer's roster entry: " + published.error().message);
+  }
+}
+
+}  // namespace gossip
