@@ -165,17 +165,6 @@ Result<void> SecureChannel::on_transport(BytesView message, Received& received) 
   return {};
 }
 
-Result<void> SecureChannel::end_of_stream() {
-  if (state_ == State::kClosed) return failure_;
-  const bool established = state_ == State::kOpen;
-  const bool between = message_.empty() && frame_.empty();
-  close(Error{established && between ? "the stream has ended"
-              : established          ? "the stream ended inside a frame"
-                                     : "the stream ended inside the handshake"});
-  if (established && between) return {};
-  return failure_;
-}
-
 Bytes SecureChannel::seal(BytesView frame) {
   CHECK(established());
   CHECK(frame.size() <= kFrameBytesMax);

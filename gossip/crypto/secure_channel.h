@@ -80,10 +80,6 @@ class SecureChannel {
   // Takes the next bytes of the stream, cut anywhere.
   [[nodiscard]] crdt::Result<Received> receive(crdt::BytesView bytes);
 
-  // The stream has ended: an Error where it broke off inside a message or a frame, or before the
-  // link was established. Closes the channel either way.
-  [[nodiscard]] crdt::Result<void> end_of_stream();
-
   // The bytes that carry one frame. REQUIRES established() and frame.size() <= kFrameBytesMax.
   [[nodiscard]] crdt::Bytes seal(crdt::BytesView frame);
 

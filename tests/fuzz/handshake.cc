@@ -28,8 +28,7 @@ void feed_raw(Role role, BytesView bytes) {
     if (!received) return expect_dead(channel);
     CHECK(!received->established_now && received->frames.empty());
   }
-  static_cast<void>(channel.end_of_stream());
-  expect_dead(channel);
+  CHECK(!channel.established());
 }
 
 // What arrives of `stream` after the plan: pieces, one of which may come changed. False once the

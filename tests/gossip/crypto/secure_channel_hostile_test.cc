@@ -27,7 +27,6 @@ void expect_dead(SecureChannel& channel, BytesView bytes, std::string_view why) 
   const Result<Received> again = channel.receive(bytes);
   ASSERT_FALSE(again);
   EXPECT_EQ(again.error().message, why);
-  EXPECT_EQ(channel.end_of_stream().error().message, why);
 }
 
 // A peer whose key is allowed, and that then sends what it likes.

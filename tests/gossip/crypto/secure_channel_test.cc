@@ -216,27 +216,6 @@ TEST(SecureChannel, StaysInStepThroughRekeysByCountAndByVolume) {
   }
 }
 
-TEST(SecureChannel, TellsACleanEndFromABrokenOne) {
-  {
-    ChannelPair pair;
-    pair.establish();
-    EXPECT_TRUE(pair.responder.end_of_stream());
-    EXPECT_FALSE(pair.responder.established());
-  }
-  for (const std::size_t lacking : {std::size_t{1}, std::size_t{40}}) {
-    ChannelPair pair;
-    pair.establish();
-    // 40: the second part of the frame is missing whole.
-    const Bytes stream = pair.initiator.seal(pattern(kPartBytesMax + 40 - 2 - 1 - kTagBytes));
-    ASSERT_TRUE(pair.responder.receive(stream.substr(0, stream.size() - lacking)));
-    EXPECT_EQ(pair.responder.end_of_stream().error().message, "the stream ended inside a frame");
-  }
-  SecureChannel responder = make_channel(Role::kResponder);
-  static_cast<void>(responder.start());
-  EXPECT_EQ(responder.end_of_stream().error().message, "the stream ended inside the handshake");
-  EXPECT_FALSE(responder.receive("x"));
-}
-
 TEST(SecureChannelDeathTest, StopsAtWhatItsOwnerMustNotDo) {
   ChannelPair pair;
   EXPECT_DEATH(static_cast<void>(pair.initiator.seal("too early")), "established");
