@@ -9,14 +9,14 @@ std::uint64_t Repeats::due(crdt::Instant now, const std::string& line) {
   const auto found = lines_.find(line);
   if (found == lines_.end()) {
     make_room();
-    lines_.emplace(line, Said{now, 0});
+    lines_.emplace(line, Entry{now, 0});
     return 1;
   }
-  Said& said = found->second;
-  ++said.since;
-  if (now < said.at + kQuiet) return 0;
-  said.at = now;
-  return std::exchange(said.since, 0);
+  Entry& entry = found->second;
+  ++entry.since;
+  if (now < entry.at + kQuiet) return 0;
+  entry.at = now;
+  return std::exchange(entry.since, 0);
 }
 
 void Repeats::make_room() {

@@ -1,7 +1,4 @@
-// Repeats: keeps a line that comes again and again from filling the log: it is said at once, then
-// at most once in kQuiet, with how often it came meanwhile.
-//
-// Size     kLinesMax lines; where more come, the one that was said longest ago is forgotten.
+// Throttles a recurring log line: it is logged at once, then at most once per kQuiet with a count.
 #pragma once
 
 #include <chrono>
@@ -15,22 +12,22 @@ namespace gossip {
 
 class Repeats {
  public:
-  static constexpr std::chrono::minutes kQuiet{10};  // A stranger dials every few seconds.
-  static constexpr std::size_t kLinesMax = 64;       // More strangers than a mistake makes.
+  static constexpr std::chrono::minutes kQuiet{10};  // An unknown peer dials every few seconds.
+  static constexpr std::size_t kLinesMax = 64;       // The least recently logged line is evicted.
 
-  // How often `line` came since it was last said, this time included; 0 while it is too early to
-  // say it again.
+  // Returns how often `line` has occurred since it was last logged, including this time. Returns 0
+  // if it is too early to log it again.
   [[nodiscard]] std::uint64_t due(crdt::Instant now, const std::string& line);
 
  private:
-  struct Said {
+  struct Entry {
     crdt::Instant at;
-    std::uint64_t since = 0;  // How often it came and was not said.
+    std::uint64_t since = 0;  // Occurrences since it was last logged.
   };
 
   void make_room();
 
-  std::map<std::string, Said> lines_;
+  std::map<std::string, Entry> lines_;
 };
 
 }  // namespace gossip

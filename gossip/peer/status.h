@@ -1,4 +1,4 @@
-// PeerStatus, Holder, Census: what a Peer answers about the others.
+// The values that a Peer reports about the other peers.
 #pragma once
 
 #include <chrono>
@@ -12,47 +12,46 @@
 
 namespace gossip {
 
-// One peer, of the configuration or the roster, for operators.
+// The status of one other peer, for operators.
 struct PeerStatus {
   std::string name;
   std::string address;
-  // "linked", "dialling" or "down"; "relayed" where it is alive, but its changes come through
-  // others, as in a large cluster.
+  // "linked", "dialling" or "down". "relayed" for a live peer whose changes arrive through others.
   std::string state;
-  std::uint64_t their_cursor = 0;  // What it covers of this log, as far as it has said.
-  std::uint64_t our_cursor = 0;    // What is covered here of its log, as far as that is known.
-  std::uint64_t lag = 0;           // Rows of this log that it does not cover.
-  bool catching_up = false;        // It says that its store is.
-  std::uint64_t their_head = 0;    // Where its log stood when it was last heard.
+  std::uint64_t their_cursor = 0;  // Its last known position in the local log.
+  std::uint64_t our_cursor = 0;    // This node's position in its log.
+  std::uint64_t lag = 0;           // Rows of the local log that it lacks.
+  bool catching_up = false;        // It reports that its store is catching up.
+  std::uint64_t their_head = 0;    // The last known head of its log.
   PublicKey public_key;
-  std::string software;                // What it says it runs; empty while it is not linked.
-  std::chrono::seconds lag_age{0};     // For how long it has lacked its lag. The owner fills it in.
-  std::string member;                  // "alive", "suspect" or "dead", as far as is known here,
-  std::chrono::seconds member_for{0};  // for so long.
-  std::uint64_t incarnation = 0;       // 0: it has not been heard of since this process began.
-  std::string trouble;                 // Why it cannot be dialled; empty where it is linked.
-  bool lag_unknown = false;            // It has not said since this process began.
-  std::uint64_t lies = 0;              // Times that it broke a rule, and was refused.
-  std::uint64_t skipped = 0;           // Messages of it that only a later release understands.
-  char letter = 0;                     // Of the tasks that it makes; 0 where that is not known.
-  bool doubled = false;                // Two processes have its key, and take turns.
-  bool other_signing_secret = false;   // Than this peer: Slack's requests pass at one of them.
-  bool other_cluster_secret = false;   // Whom either invites cannot join at the other.
-  std::uint16_t keep_days = 0;         // For how long it would keep records; 0: not known.
-  FeatureVersions features;            // As last announced.
+  std::string software;                // Its release. Empty while it is not linked.
+  std::chrono::seconds lag_age{0};     // How long it has lagged. The caller fills this in.
+  std::string member;                  // "alive", "suspect" or "dead".
+  std::chrono::seconds member_for{0};  // How long `member` has had its value.
+  std::uint64_t incarnation = 0;       // 0 if nothing was heard of it since this process started.
+  std::string trouble;                 // The last dial error. Empty while it is linked.
+  bool lag_unknown = false;            // There is no usable value for `their_cursor`.
+  std::uint64_t lies = 0;              // Its protocol violations.
+  std::uint64_t skipped = 0;           // Its messages of kinds that this release does not know.
+  char letter = 0;                     // Its task-number suffix, or 0 if unknown.
+  bool doubled = false;                // Two processes use its key.
+  bool other_signing_secret = false;   // Its Slack signing secret differs from this node's.
+  bool other_cluster_secret = false;   // Its cluster secret differs from this node's.
+  std::uint16_t keep_days = 0;         // Its retention period, or 0 if unknown.
+  FeatureVersions features;            // The features that it last announced.
 };
 
-// Whether another peer holds a row of this log durably, as far as it has said.
+// Whether another peer has confirmed that it has stored a row of the local log.
 struct Holder {
   std::string name;
   bool durable = false;
 };
 
-// What all peers held at some moment; see Peer::missing().
+// The progress of Peer::missing().
 struct Census {
-  std::map<PublicKey, std::uint64_t> heads;  // Where their logs stood.
-  std::optional<std::uint64_t> ours;         // Where this one did once it covered all of those.
-  std::optional<std::uint32_t> asked;        // In a large cluster: the first question of it.
+  std::map<PublicKey, std::uint64_t> heads;  // The peers' log heads when the census began.
+  std::optional<std::uint64_t> ours;         // The local log head once all that data had arrived.
+  std::optional<std::uint32_t> asked;        // In a sparse cluster, the number of the first query.
 };
 
 }  // namespace gossip
