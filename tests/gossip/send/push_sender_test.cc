@@ -21,6 +21,12 @@ struct PushSenderTest : testing::Test, test::ComponentRig {
   // Makes the cluster sparse, links all neighbors, and returns a link that is not a branch.
   Link& make_sparse() {
     for (std::uint8_t n = 2; n <= 40; ++n) add_peer(n);
+    // Near the root of the tree every link is a branch, so look for a key that is farther out.
+    for (std::uint8_t n = 41; n < 100; ++n) {
+      self.key = key_of(n);
+      Topology trial(self, peers);
+      if (trial.update().mode_changed && trial.branches().size() < peers.neighbors().size()) break;
+    }
     EXPECT_TRUE(topology.update().mode_changed);
     Link* lazy = nullptr;
     for (std::uint8_t n = 2; n <= 40; ++n) {
