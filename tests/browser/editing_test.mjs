@@ -64,6 +64,8 @@ test("an incident is declared, worked on, resolved and found again", async () =>
   await keyboard.press("/");
   await keyboard.type("billing");
   await tab.sees("No incidents match");
+  await keyboard.press("Escape");
+  assert.equal(await tab.page.getByRole("searchbox").inputValue(), "billing");
 });
 
 test("a live change keeps the text, the caret and the focus", async () => {

@@ -18,6 +18,7 @@ export function handleShortcut(event) {
   const typing = "input:not([type=checkbox], [type=range]), textarea, select";
   if (event.target instanceof HTMLElement && event.target.closest(`${typing}, dialog`)) {
     if (event.key === "Escape" && !event.target.closest("dialog")) {
+      event.preventDefault(); // Chromium would clear a search field without an input event.
       /** @type {HTMLElement | null} */ (event.target.closest("[tabindex='-1']"))?.focus();
     }
     return;

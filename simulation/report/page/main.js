@@ -103,10 +103,6 @@ const page = () => [
 
 document.title = `Seed ${run.seed} · ${document.title}`;
 addEventListener("resize", redraw);
-addEventListener("keydown", (event) => {
-  if (event.altKey) return; // Alt with an arrow key navigates the browser's history.
-  // Escape leaves the filter. Chromium would also clear its text, without an input event.
-  if (event.key === "Escape") event.preventDefault();
-  handleShortcut(event);
-});
+// Alt with an arrow key navigates the browser's history.
+addEventListener("keydown", (event) => event.altKey || handleShortcut(event));
 mount(/** @type {Element} */ (document.getElementById("app")), page);
