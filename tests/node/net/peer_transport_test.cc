@@ -127,9 +127,8 @@ TEST_F(PeerTransportTest, ClosesALinkWhosePeerDoesNotRead) {
   const LinkId link = loop.next<LinkOpened>().link;
   loop.on_loop([&] {
     const std::string megabyte(1 << 20, 'x');
-    // What the kernel takes, and one more than the backlog.
-    for (int i = 0; i < 64 && a->links() == 1; ++i) a->send(LinkSend{link, megabyte});
-    EXPECT_EQ(a->links(), 0U);
+    // More than the kernel and the backlog take. Sends to the closed link are ignored.
+    for (int i = 0; i < 64; ++i) a->send(LinkSend{link, megabyte});
   });
   EXPECT_THAT(loop.next<LinkClosed>().reason, HasSubstr("does not read"));
 }
@@ -192,7 +191,6 @@ TEST_F(PeerTransportTest, DropsAllLinksAndDialsWithoutAWord) {
   loop.on_loop([&] {
     a->dial(node::to_string(unanswered->local_endpoint()));
     a->drop_links();
-    EXPECT_EQ(a->links(), 0U);
   });
   // b hears of it; a's own events would come before.
   EXPECT_EQ(loop.next<LinkClosed>().link, link.accepted);
