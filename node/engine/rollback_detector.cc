@@ -8,6 +8,10 @@
 namespace node {
 namespace {
 
+// A slow disk can make every batch take seconds. A shorter batch than this therefore counts as a
+// short gap, or such a peer would start one epoch after another and never link.
+constexpr std::chrono::seconds kSlowBatchMax{30};
+
 std::string gap_text(crdt::SteadyClock::duration gap) {
   return std::to_string(std::chrono::duration_cast<std::chrono::milliseconds>(gap).count()) + " ms";
 }
@@ -31,9 +35,12 @@ void RollbackDetector::advance(const crdt::Now& now) {
   const Duration step = now.wall - last_.wall - elapsed;
   Duration stall{};
   if (waiting_ && wake_at_) stall = std::min(elapsed, now.steady - *wake_at_);
-  if (!waiting_ && elapsed >= kLongGap) stall = elapsed;
   last_ = now;
 
+  if (!waiting_ && elapsed >= kLongGap &&
+      counts(now.steady, elapsed < kSlowBatchMax ? Duration(kShortGap) : elapsed)) {
+    found_ = "a batch and its disk sync took " + gap_text(elapsed);
+  }
   if (counts(now.steady, stall)) found_ = "this process did not run for " + gap_text(stall);
   if (std::chrono::abs(step) < kShortGap) return;
   slack_lead_ = std::max(slack_lead_ - step, Duration{});

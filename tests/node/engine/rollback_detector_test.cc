@@ -65,6 +65,17 @@ TEST_F(RollbackDetectorTest, ToleratesASlowCommitButNotALongGapInABatch) {
   EXPECT_TRUE(wake(0s));
 }
 
+TEST_F(RollbackDetectorTest, ADiskThatStaysSlowStartsOneEpochAnHour) {
+  pass(4s);
+  EXPECT_THAT(wake(0s), Optional(HasSubstr("disk sync took 4000 ms")));
+  for (int batch = 0; batch < 100; ++batch) {
+    pass(29s);
+    EXPECT_FALSE(wake(0s));
+  }
+  pass(30s);
+  EXPECT_TRUE(wake(0s));
+}
+
 TEST_F(RollbackDetectorTest, ReportsAStepOfTheWallClockDuringAWaitOrABatch) {
   detector.end_batch(now, std::nullopt);
   now.wall += 1min;
