@@ -53,7 +53,7 @@ std::size_t first_unwritten(int descriptor, std::size_t pages) {
 
 }  // namespace
 
-JournalFile::~JournalFile() { take(-1, ""); }
+JournalFile::~JournalFile() { take(-1, 0); }
 
 bool JournalFile::is_called(const std::string& name) { return name.starts_with(kPrefix); }
 
@@ -61,11 +61,12 @@ std::string JournalFile::path_of(std::uint64_t identity) const {
   return dir_ + "/" + std::string(kPrefix) + crdt::to_hex(crdt::big_endian(identity));
 }
 
-void JournalFile::take(int descriptor, std::string path) {
+void JournalFile::take(int descriptor, std::uint64_t identity) {
   if (descriptor_ >= 0) ::close(descriptor_);
   if (direct_ >= 0) ::close(direct_);
   descriptor_ = descriptor;
-  path_ = std::move(path);
+  identity_ = identity;
+  path_ = path_of(identity);
   const bool writes = descriptor >= 0 && access_ == Access::kOwner;
   direct_ = writes ? ::open(path_.c_str(), O_WRONLY | O_DIRECT | O_CLOEXEC) : -1;
   if (direct_ < 0) return;
@@ -81,20 +82,23 @@ CommitError JournalFile::failed(const char* what, int code) const {
 boost::system::result<std::uint64_t, CommitError> JournalFile::make() {
   CHECK(access_ == Access::kOwner);
   crdt::Rng rng(seed_from_system());
-  const std::uint64_t identity = rng.next() | 1;  // 0 is nobody's.
+  // After a failed commit the store may still come to name the last file, so it cannot be deleted.
+  // Reusing it keeps repeated failures from filling the disk with journals.
+  const bool reuse = empty_identity_ != 0 && empty_identity_ != identity_;
+  const std::uint64_t identity = reuse ? empty_identity_ : rng.next() | 1;  // 0 is nobody's.
   const std::string path = path_of(identity);
-  const int made = ::open(path.c_str(), O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, 0600);
+  const int made = ::open(path.c_str(), O_CREAT | (reuse ? 0 : O_EXCL) | O_RDWR | O_CLOEXEC, 0600);
   const int refused = errno;
-  take(made, path);
+  take(made, identity);
   if (made < 0) return failed("create", refused);
   pages_ = made_pages_;
   int code = ::posix_fallocate(descriptor_, 0, offset_of(pages_));
   if (code == 0 && ::fsync(descriptor_) != 0) code = errno;
   if (code == 0) code = sync_folder(dir_);
   unwritten_ = written_ = 0;
-  if (code == 0) return identity;
+  if (code == 0) return empty_identity_ = identity;
   const CommitError error = failed("create", code);
-  ::unlink(path.c_str());
+  if (!reuse) ::unlink(path.c_str());
   return error;
 }
 
@@ -103,7 +107,7 @@ crdt::Result<void> JournalFile::open(std::uint64_t identity) {
   const bool owner = access_ == Access::kOwner;
   const int opened = ::open(path.c_str(), (owner ? O_RDWR : O_RDONLY) | O_CLOEXEC);
   const int refused = errno;
-  take(opened, path);
+  take(opened, identity);
   if (opened < 0) {
     return crdt::Error("the journal of the store, " + path +
                        ", cannot be read: " + std::strerror(refused));
@@ -150,6 +154,7 @@ crdt::Result<crdt::Bytes> JournalFile::read(std::size_t slot, std::size_t count)
 
 boost::system::result<void, CommitError> JournalFile::write(std::size_t slot,
                                                             crdt::BytesView pages) {
+  if (identity_ == empty_identity_) empty_identity_ = 0;
   written_ = slot + pages.size() / kPageBytes;
   if (written_ > unwritten_) {
     if (const auto filled = fill(written_, kFilledLate); !filled) return filled;

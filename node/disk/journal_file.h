@@ -60,7 +60,7 @@ class JournalFile final : public JournalStorage {
   };
 
   [[nodiscard]] std::string path_of(std::uint64_t identity) const;
-  void take(int descriptor, std::string path);
+  void take(int descriptor, std::uint64_t identity);
   [[nodiscard]] boost::system::result<void, CommitError> write_all(std::size_t slot,
                                                                    crdt::BytesView pages);
   [[nodiscard]] boost::system::result<void, CommitError> fill(std::size_t slot, std::size_t count);
@@ -69,7 +69,9 @@ class JournalFile final : public JournalStorage {
 
   std::string dir_;
   Access access_;
-  std::string path_;  // Of the open one.
+  std::string path_;                  // Of the open one.
+  std::uint64_t identity_ = 0;        // Of the open file.
+  std::uint64_t empty_identity_ = 0;  // Of the file made last, or 0 once it has been written.
   int descriptor_ = -1;
   std::size_t made_pages_;
   std::size_t pages_ = made_pages_;

@@ -117,6 +117,19 @@ TEST_F(JournalFileTest, ANewOneLeavesThoseBeforeUntilTheyAreRemoved) {
   EXPECT_TRUE(std::filesystem::exists(folder.path() / "data.mdb"));
 }
 
+TEST_F(JournalFileTest, AFileThatTheStoreNeverAdoptedIsReused) {
+  const std::uint64_t current = opened_file.make().value();
+  const std::uint64_t abandoned = opened_file.make().value();
+  EXPECT_NE(abandoned, current);
+  for (int failed_commits = 0; failed_commits < 3; ++failed_commits) {
+    ASSERT_TRUE(opened_file.open(current));
+    EXPECT_EQ(opened_file.make().value(), abandoned);
+  }
+  ASSERT_TRUE(opened_file.write(0, Bytes(kPage, 'x')));
+  ASSERT_TRUE(opened_file.open(current));
+  EXPECT_NE(opened_file.make().value(), abandoned);
+}
+
 TEST_F(JournalFileTest, OneThatIsMissingOrCutIsAnErrorThatNamesIt) {
   const auto identity = opened_file.make();
   ASSERT_TRUE(identity);
