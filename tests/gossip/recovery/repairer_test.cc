@@ -21,7 +21,7 @@ TEST_F(RepairerTest, RequestsACorruptDocumentOncePerScanAndRestoresIt) {
   edit(original, "k", crdt::ReplicaId{2});
   const crdt::Fragment copy = original.fragment({});
   ASSERT_TRUE(repository.merge("k", copy));
-  txn.put(crdt::keyspace::document_header("k"), "corrupt");
+  txn.put(crdt::keyspace::document_group("k", "p1"), "corrupt");
   ASSERT_FALSE(repository.document("k"));
   ASSERT_TRUE(repairer.unreadable("k"));
 

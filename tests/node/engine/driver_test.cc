@@ -7,16 +7,14 @@
 
 #include "crdt/repository/keyspace.h"
 #include "node/engine/memory_store.h"
-#include "simulation/disk/store_front.h"
 #include "slack/inbound/signature.h"
+#include "tests/node/engine/call_log.h"
 #include "tests/support/admin_tokens.h"
 
 namespace {
 
-using node::CommitError;
 using node::CommitFailure;
 using node::Driver;
-using node::Effects;
 using node::ExchangeId;
 using node::HttpReply;
 using node::HttpRequest;
@@ -28,60 +26,6 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::Not;
 using namespace std::chrono_literals;
-
-// Says aloud, in `log`, when it commits and how that went.
-class LoudStore final : public simulation::StoreFront {
- public:
-  LoudStore(MemoryStore& store, std::vector<std::string>& log) : StoreFront(store), log_(log) {}
-
-  boost::system::result<void, CommitError> commit() override {
-    auto result = StoreFront::commit();
-    log_.push_back(result ? "committed" : "commit failed");
-    return result;
-  }
-  void abort() override {
-    StoreFront::abort();
-    log_.push_back("aborted");
-  }
-  boost::system::result<void, CommitError> work_ahead() override {
-    if (!std::exchange(fail_ahead_, false)) return StoreFront::work_ahead();
-    return CommitError(CommitFailure::kIo, "a damaged page");
-  }
-  void fail_ahead() { fail_ahead_ = true; }
-
- private:
-  std::vector<std::string>& log_;
-  bool fail_ahead_ = false;
-};
-
-class LoudPerformer final : public node::Performer {
- public:
-  explicit LoudPerformer(std::vector<std::string>& log) : log_(log) {}
-
-  void perform(Effects&& effects) override {
-    for (const HttpReply& reply : effects.replies) {
-      log_.push_back("reply " + std::to_string(reply.exchange.value));
-      replies.push_back(reply);
-    }
-    if (!effects.sends.empty()) log_.push_back("send");
-    if (!effects.dials.empty()) log_.push_back("dial");
-    for (const node::Notice& notice : effects.notices) notices.push_back(notice.text);
-    for (const slack::Sample& sample : effects.samples) {
-      if (sample.metric == slack::Metric::kEventParsing) parsing_ms.push_back(sample.value);
-    }
-  }
-  void drop_links() override { log_.push_back("drop links"); }
-  void drop_exchanges(ExchangeId first_kept) override {
-    log_.push_back("drop exchanges below " + std::to_string(first_kept.value));
-  }
-
-  std::vector<HttpReply> replies;
-  std::vector<std::string> notices;
-  std::vector<double> parsing_ms;
-
- private:
-  std::vector<std::string>& log_;
-};
 
 node::ReplicaConfig config() {
   node::ReplicaConfig config;
@@ -143,8 +87,8 @@ class DriverTest : public testing::Test {
   crdt::Now now{crdt::Instant(100s), crdt::WallTime(1790000000s)};
   std::vector<std::string> call_log;
   MemoryStore memory;
-  LoudStore loud_store{memory, call_log};
-  LoudPerformer performer{call_log};
+  tests::LoggingStore loud_store{memory, call_log};
+  tests::LoggingPerformer performer{call_log};
   node::RollbackDetector detector{now};
   std::unique_ptr<Driver> driver;
   std::uint64_t exchanges = 0;
