@@ -1,4 +1,4 @@
-// The gossip state machine of one node. It takes link events and local changes, and produces Output.
+// The gossip state machine of one node. It turns link events and local changes into Output.
 //
 // The caller drives it in batches, each inside one store transaction:
 //   1. Deliver events: link_opened(), link_bytes(), link_closed(), dial_failed(), wake(), push().
@@ -6,8 +6,8 @@
 //   3. Perform take_output(), and call wake() again at wake_at().
 // Output must not leave before the commit, because an acknowledgement means "durable here".
 //
-// A peer that violates the protocol loses its link, and a Notice gives the reason. Only the messages
-// before the violation take effect. docs/replication.md lists the components behind this class.
+// A peer that violates the protocol loses its link, and a Notice gives the reason. Only the
+// messages before the violation take effect. docs/replication.md lists the components.
 #pragma once
 
 #include <cstddef>
@@ -82,9 +82,9 @@ class Peer : public PeerLimits {
   void inquire(crdt::Instant now, std::uint64_t seq);
   // Returns every other peer and whether it has stored row `seq`.
   [[nodiscard]] std::vector<Holder> holders(std::uint64_t seq) const;
-  // Returns the names of the peers that keep this from being certain: every peer has stored all that
-  // any peer had when `census` began. Start with an empty census, and call again until the result is
-  // empty. A peer that is unreachable or catching up restarts the census.
+  // Checks that every peer has stored all that any peer had when `census` began, and returns the
+  // names of those not yet confirmed. Start with an empty census, and call again until the result
+  // is empty. A peer that is unreachable or catching up restarts the census.
   [[nodiscard]] std::vector<std::string> missing(Census& census);
 
   // --- Connectivity ---

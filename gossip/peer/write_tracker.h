@@ -1,5 +1,5 @@
-// Answers which peers have stored the local writes, for write concerns and retention. Peer documents
-// the methods of the same names.
+// Answers which peers have stored the local writes, for write concerns and retention. Peer
+// documents the methods of the same names.
 #pragma once
 
 #include <cstdint>

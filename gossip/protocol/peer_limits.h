@@ -39,7 +39,7 @@ struct PeerLimits {
   // long at 300 kbit/s.
   static constexpr std::chrono::seconds kStuckAfter{30};
 
-  // Delay before storing a cursor that advanced without any other write. A crash repeats the offers.
+  // Delay before storing a cursor that advanced without any other write. A crash repeats offers.
   static constexpr std::chrono::seconds kStoreCursorsAfter{2};
 
   // Links that receive offers of third peers' rows at the same time. With more links, offers are

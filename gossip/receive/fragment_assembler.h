@@ -20,8 +20,8 @@ class FragmentAssembler {
     std::optional<crdt::Bytes> complete;  // Set after the last part.
   };
 
-  // `may_restart` allows the document to begin again, because it may have been requested both before
-  // and after a scan restarted. An error is a protocol violation.
+  // `may_restart` allows the document to begin again, because it may have been requested both
+  // before and after a scan restarted. An error is a protocol violation.
   [[nodiscard]] crdt::Result<Progress> add(LinkId link, const FragmentPart& part, bool may_restart);
   void forget(LinkId link) { states_.erase(link); }
 

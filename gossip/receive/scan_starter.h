@@ -27,7 +27,7 @@ class ScanStarter {
         forks_(forks),
         reconciler_(reconciler) {}
 
-  // Discards everything that was in progress from this peer, and sends Resume with the stored cursor.
+  // Discards everything in progress from this peer, and sends Resume with the stored cursor.
   void restart(crdt::Instant now, Link& link);
 
  private:

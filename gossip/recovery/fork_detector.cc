@@ -142,7 +142,7 @@ ForkDetector::Suspect& ForkDetector::suspect(Instant now, Link& link, const std:
   return entry->second;
 }
 
-// The vector omits the peer's epoch. Otherwise the peer could suspect a fork too, and both would wait.
+// The vector omits the peer's epoch. Otherwise both peers could suspect a fork and wait.
 void ForkDetector::request(Link& link, const std::string& key) {
   crdt::VersionVector common;
   const Unshared::Part* part = unacknowledged_.find(key);

@@ -120,8 +120,8 @@ class ForkDetector {
   bool forked_ = false;
 };
 
-// Records a refusal that names the peer whose report ended the previous epoch, if there is one. Only
-// an operator can know whether that report was true.
+// Records a refusal that names the peer whose report ended the previous epoch, if there is one.
+// Only an operator can know whether that report was true.
 void report_fork_witness(const crdt::Repository& repository, const PeerTable& peers,
                          Refusals& refusals);
 

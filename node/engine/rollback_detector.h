@@ -18,7 +18,8 @@ namespace node {
 
 class RollbackDetector {
  public:
-  // A gap of this length is always reported. Other peers close their links after a similar time.
+  // Outside a batch, a gap of this length is always reported. Other peers close their links after a
+  // similar time.
   static constexpr std::chrono::seconds kLongGap{3};
   // Far above scheduling delays and CPU quota periods.
   static constexpr std::chrono::milliseconds kShortGap{500};

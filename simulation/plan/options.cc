@@ -62,7 +62,7 @@ std::set<FaultKind> default_faults() {
   return kinds;
 }
 
-// Leaves out kMove, which changes every node's configuration, and kPutBackStale, which can lose data.
+// Leaves out kMove, which changes all configurations, and kPutBackStale, which can lose data.
 std::set<FaultKind> every_fault() {
   std::set<FaultKind> kinds;
   for (const FaultInfo& info : kAll) kinds.insert(info.kind);
