@@ -116,10 +116,7 @@ void Driver::run_batch(const crdt::Now& now) {
   if (queue_.empty()) return;
   check_clocks(now);
   if (probe_at_ && now.steady >= *probe_at_) probe(now);
-  if (misled_) {  // By now it may be readable.
-    drop_replica();
-    build(now, Replica::Mode::kReadOnly);
-  }
+  if (misled_) replace_replica(now, Replica::Mode::kReadOnly);  // It may be readable by now.
   CHECK(batch_.empty());
   take_batch();
   crdt::Transaction& txn = store_.begin();
@@ -151,8 +148,7 @@ void Driver::run_batch(const crdt::Now& now) {
   batch_.clear();
   if (read_only()) return;
   if (new_run || replacement_due(now.steady)) {
-    drop_replica();
-    return build(now, Replica::Mode::kReadWrite);
+    return replace_replica(now, Replica::Mode::kReadWrite);
   }
   if (!queue_.empty()) return;
   if (const auto worked = store_.work_ahead(); !worked) recover(now, worked.error());
@@ -186,8 +182,7 @@ bool Driver::abort_if_behind_slack(const crdt::Now& now) {
 void Driver::begin_epoch(const crdt::Now& now, const std::string& evidence) {
   notify(Level::kInfo,
          evidence + "; starting a new epoch in case this machine was restored from a snapshot");
-  drop_replica();
-  build(now, Replica::Mode::kReadWrite);
+  replace_replica(now, Replica::Mode::kReadWrite);
 }
 
 Effects Driver::step(const crdt::Now& now, crdt::Transaction& txn, const Event& event) {
@@ -221,8 +216,7 @@ void Driver::abandon_batch(const crdt::Now& now) {
   notify(Level::kError, std::string(crdt::UnreadableRow().what()) + "; reloading from the store");
   if (read_only()) return disbelieve(now);
   answer_read_only(now);
-  drop_replica();
-  build(now, Replica::Mode::kReadWrite);
+  replace_replica(now, Replica::Mode::kReadWrite);
 }
 
 void Driver::build(const crdt::Now& now, Replica::Mode mode) {
@@ -250,7 +244,7 @@ void Driver::build(const crdt::Now& now, Replica::Mode mode) {
   probe_at_.reset();
 }
 
-void Driver::drop_replica() {
+void Driver::replace_replica(const crdt::Now& now, Replica::Mode mode) {
   replica_.reset();
   performer_.drop_links();
   std::erase_if(queue_, is_about_a_link);
@@ -263,14 +257,14 @@ void Driver::drop_replica() {
   std::for_each(batch_.begin(), batch_.end(), keep);
   std::for_each(queue_.begin(), queue_.end(), keep);
   performer_.drop_exchanges(first_kept);
+  build(now, mode);
 }
 
 void Driver::probe(const crdt::Now& now) {
   probe_at_ = now.steady + kProbeEvery;
   store_.begin().put(kProbeKey, "can this be written?");
   if (!store_.commit()) return;
-  drop_replica();
-  build(now, Replica::Mode::kReadWrite);
+  replace_replica(now, Replica::Mode::kReadWrite);
   if (!read_only()) notify(Level::kInfo, "the store is writable again; changes are accepted");
 }
 
@@ -283,15 +277,13 @@ void Driver::recover(const crdt::Now& now, const CommitError& error) {
   answer_read_only(now);
   if (full) return;
   // The store was reopened; that may already have helped.
-  drop_replica();
-  build(now, Replica::Mode::kReadWrite);
+  replace_replica(now, Replica::Mode::kReadWrite);
 }
 
 // Replaces the Replica with a read-only one, which answers the requests of the failed batch.
 void Driver::answer_read_only(const crdt::Now& now) {
   std::erase_if(batch_, [](const Event& event) { return !is_about_an_exchange(event); });
-  drop_replica();
-  build(now, Replica::Mode::kReadOnly);
+  replace_replica(now, Replica::Mode::kReadOnly);
   if (batch_.empty()) return;
   std::optional<Effects> effects = step_all(now, store_.begin(), batch_);
   const bool sound = effects && believable();
@@ -308,8 +300,7 @@ bool Driver::believable() const {
 // What was read may be wrong, and the Replica may remember it: nobody gets an answer of it.
 void Driver::disbelieve(const crdt::Now& now) {
   batch_.clear();
-  drop_replica();
-  build(now, Replica::Mode::kReadOnly);
+  replace_replica(now, Replica::Mode::kReadOnly);
   wake_at_ = now.steady + kProbeEvery;  // Reads that fail again must not make it run for nothing.
 }
 

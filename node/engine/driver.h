@@ -103,7 +103,8 @@ class Driver {
  private:
   void take_batch();
   void build(const crdt::Now& now, Replica::Mode mode);
-  void drop_replica();
+  // Drops the Replica, its links and the exchanges that it owes an answer, and builds a new one.
+  void replace_replica(const crdt::Now& now, Replica::Mode mode);
   [[nodiscard]] bool replacement_due(crdt::Instant now);
   void check_clocks(const crdt::Now& now);
   [[nodiscard]] bool abort_if_behind_slack(const crdt::Now& now);
