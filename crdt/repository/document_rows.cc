@@ -22,6 +22,26 @@ Result<DocumentHeader> open_header(BytesView sealed) {
   return value ? decode_header(*value) : value.error();
 }
 
+// Passes each row in [from, to) to `visit`, without its checksum. Stops at the first wrong checksum
+// or at the first error that `visit` returns.
+template <class Visit>
+Result<void> scan_verified(Transaction& txn, BytesView from, BytesView to, Visit visit) {
+  Result<void> result;
+  txn.scan(from, to, [&](BytesView row, BytesView sealed) {
+    const Result<BytesView> value = open_value(sealed);
+    result = value ? visit(row, *value) : value.error();
+    return result.has_value();
+  });
+  return result;
+}
+
+Result<void> append_mark(BytesView value, std::vector<HandledMark>& marks) {
+  const Result<HandledMark> mark = decode_mark(value);
+  if (!mark) return mark.error();
+  marks.push_back(*mark);
+  return {};
+}
+
 }  // namespace
 
 Bytes encode(const DocumentHeader& header) {
@@ -62,29 +82,23 @@ Result<LoadedDocument> read_document(Transaction& txn, const std::string& key) {
   DocumentHeader header;
   std::vector<Leaf> leaves;
   std::vector<HandledMark> marks;
-  std::optional<Error> error;
   const Bytes header_row = keyspace::document_header(key);
-  const Bytes begin = keyspace::document_begin(key);
-  txn.scan(begin, keyspace::document_end(key), [&](BytesView row, BytesView sealed) {
-    const Result<BytesView> value = open_value(sealed);
-    if (!value) {
-      error = value.error();
-    } else if (row == header_row) {
-      Result<DocumentHeader> stored = decode_header(*value);
-      if (!stored) error = stored.error();
-      if (stored) header = std::move(*stored);
-    } else if (keyspace::is_mark(row)) {
-      const Result<HandledMark> mark = decode_mark(*value);
-      if (!mark) error = mark.error();
-      if (mark) marks.push_back(*mark);
-    } else {
-      Result<std::vector<Leaf>> group = decode_leaves(*value);
-      if (!group) error = group.error();
-      if (group) std::move(group->begin(), group->end(), std::back_inserter(leaves));
+  const auto add_row = [&](BytesView row, BytesView value) -> Result<void> {
+    if (row == header_row) {
+      Result<DocumentHeader> stored = decode_header(value);
+      if (!stored) return stored.error();
+      header = std::move(*stored);
+      return {};
     }
-    return !error;
-  });
-  if (error) return *error;
+    if (keyspace::is_mark(row)) return append_mark(value, marks);
+    Result<std::vector<Leaf>> group = decode_leaves(value);
+    if (!group) return group.error();
+    std::move(group->begin(), group->end(), std::back_inserter(leaves));
+    return {};
+  };
+  const Result<void> read =
+      scan_verified(txn, keyspace::document_begin(key), keyspace::document_end(key), add_row);
+  if (!read) return read.error();
   const auto covered = [&](const auto& one) { return header.context.covers(one.dot); };
   if (!std::all_of(leaves.begin(), leaves.end(), covered) ||
       !std::all_of(marks.begin(), marks.end(), covered)) {
@@ -116,17 +130,11 @@ Result<std::vector<Leaf>> read_document_group(Transaction& txn, const std::strin
 
 Result<std::vector<HandledMark>> read_document_marks(Transaction& txn, const std::string& key) {
   std::vector<HandledMark> marks;
-  std::optional<Error> error;
   const Bytes first = keyspace::document_mark(key, {});
   const Bytes last = keyspace::document_mark(key, {{UINT64_MAX}, UINT64_MAX});
-  txn.scan(first, last, [&](BytesView, BytesView sealed) {
-    const Result<BytesView> value = open_value(sealed);
-    const Result<HandledMark> mark = value ? decode_mark(*value) : value.error();
-    if (!mark) error = mark.error();
-    if (mark) marks.push_back(*mark);
-    return !error;
-  });
-  if (error) return *error;
+  const Result<void> read = scan_verified(
+      txn, first, last, [&](BytesView, BytesView value) { return append_mark(value, marks); });
+  if (!read) return read.error();
   return marks;
 }
 
@@ -200,20 +208,17 @@ Result<std::optional<Bytes>> export_document(Transaction& txn, const std::string
   const Bytes header_row = keyspace::document_header(key);
   std::optional<Bytes> header;
   ByteWriter rows;
-  std::optional<Error> error;
-  const Bytes begin = keyspace::document_begin(key);
-  txn.scan(begin, keyspace::document_end(key), [&](BytesView row, BytesView sealed) {
-    const Result<BytesView> value = open_value(sealed);
-    if (!value) {
-      error = value.error();
-    } else if (row == header_row) {
-      header = Bytes(*value);
+  const auto add_row = [&](BytesView row, BytesView value) -> Result<void> {
+    if (row == header_row) {
+      header = Bytes(value);
     } else {
-      rows.short_run(row.substr(1 + key.size())).short_run(*value);
+      rows.short_run(row.substr(1 + key.size())).short_run(value);
     }
-    return !error;
-  });
-  if (error) return *error;
+    return {};
+  };
+  const Result<void> read =
+      scan_verified(txn, keyspace::document_begin(key), keyspace::document_end(key), add_row);
+  if (!read) return read.error();
   const Bytes others = rows.take();
   if (!header && !others.empty()) return Error("the document header is missing");
   if (!header) return std::optional<Bytes>();
