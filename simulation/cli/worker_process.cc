@@ -2,9 +2,7 @@
 
 #include <fcntl.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/mman.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <array>
@@ -13,8 +11,6 @@
 
 #include "crdt/base/check.h"
 #include "simulation/disk/run_folder.h"
-
-extern char** environ;
 
 namespace simulation {
 namespace {
@@ -42,17 +38,10 @@ void WorkerProcess::start() {
   CHECK(::pipe2(in.data(), O_CLOEXEC) == 0 && ::pipe2(out.data(), O_CLOEXEC) == 0);
   errors_ = ::memfd_create("muster-sim", MFD_CLOEXEC);
   CHECK(errors_ >= 0);
-  posix_spawn_file_actions_t actions;
-  posix_spawn_file_actions_init(&actions);
-  posix_spawn_file_actions_adddup2(&actions, in[0], STDIN_FILENO);
-  posix_spawn_file_actions_adddup2(&actions, out[1], STDOUT_FILENO);
-  posix_spawn_file_actions_adddup2(&actions, errors_, STDERR_FILENO);
-  std::string worker = "--worker";
-  std::array<char*, 3> arguments{program_.data(), worker.data(), nullptr};
-  const int failed =
-      ::posix_spawn(&pid_, program_.c_str(), &actions, nullptr, arguments.data(), environ);
-  CHECK(failed == 0);
-  posix_spawn_file_actions_destroy(&actions);
+  auto child =
+      node::ChildProcess::spawn(program_, {program_, "--worker"}, {in[0], out[1], errors_});
+  CHECK(child.has_value());
+  child_ = *std::move(child);
   ::close(in[0]);
   ::close(out[1]);
   to_ = in[1];
@@ -64,15 +53,15 @@ void WorkerProcess::stop() {
   close_fd(to_);
   close_fd(from_);
   close_fd(errors_);
-  if (pid_ < 0) return;
-  ::kill(pid_, SIGKILL);
-  ::waitpid(pid_, nullptr, 0);
-  RunFolder::remove(std::exchange(pid_, -1));
+  if (!child_) return;
+  const pid_t pid = child_->pid();
+  child_.reset();
+  RunFolder::remove(pid);
 }
 
 void WorkerProcess::ask(const WorkerRequest& request) {
   ::signal(SIGPIPE, SIG_IGN);  // A death shows when the answer is read.
-  if (pid_ < 0) start();
+  if (!child_) start();
   static_cast<void>(write_all(to_, to_json(request) + "\n"));
 }
 

@@ -5,11 +5,11 @@
 // Errors   a death is an answer: an Error with what the child wrote to standard error.
 #pragma once
 
-#include <sys/types.h>
-
+#include <optional>
 #include <string>
 
 #include "crdt/base/result.h"
+#include "node/process/child_process.h"
 #include "simulation/cli/worker.h"
 
 namespace simulation {
@@ -33,7 +33,7 @@ class WorkerProcess {
   [[nodiscard]] std::string last_words();
 
   std::string program_;
-  pid_t pid_ = -1;
+  std::optional<node::ChildProcess> child_;
   int to_ = -1;
   int from_ = -1;
   int errors_ = -1;  // An unnamed file: the child can write as much as it likes.

@@ -3,8 +3,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -23,9 +21,9 @@ constexpr const char* kClient = "c1";
 
 }  // namespace
 
-RealCluster::RealCluster(const std::string& program, std::size_t nodes) : nodes_(nodes) {
+RealCluster::RealCluster(const std::string& program, std::size_t nodes) {
   ::signal(SIGPIPE, SIG_IGN);  // A node that ended is found out by its silence.
-  for (Node& node : nodes_) start(node, program);
+  while (nodes_.size() < nodes) nodes_.push_back(start(program));
   json names = json::array();
   for (std::size_t i = 0; i < nodes; ++i) names.push_back(name(i));
   std::vector<std::pair<std::size_t, json>> inits;
@@ -37,33 +35,20 @@ RealCluster::RealCluster(const std::string& program, std::size_t nodes) : nodes_
 
 RealCluster::~RealCluster() {
   for (Node& node : nodes_) {
-    if (node.pid > 0) {
-      ::kill(node.pid, SIGKILL);
-      ::waitpid(node.pid, nullptr, 0);
-    }
     if (node.in >= 0) ::close(node.in);
     ::close(node.out);
   }
 }
 
-void RealCluster::start(Node& node, const std::string& program) {
+RealCluster::Node RealCluster::start(const std::string& program) {
   int to[2] = {-1, -1};
   int from[2] = {-1, -1};
   CHECK(::pipe2(to, O_CLOEXEC) == 0 && ::pipe2(from, O_CLOEXEC) == 0);
-  node.pid = ::fork();
-  CHECK(node.pid >= 0);
-  if (node.pid == 0) {
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    ::dup2(to[0], STDIN_FILENO);
-    ::dup2(from[1], STDOUT_FILENO);
-    ::dup2(::open("/dev/null", O_WRONLY), STDERR_FILENO);
-    ::execl(program.c_str(), program.c_str(), nullptr);
-    ::_exit(127);
-  }
+  auto process = node::ChildProcess::start({program}, {to[0], from[1]}, node::ChildGroup::kParent);
+  CHECK(process.has_value());
   ::close(to[0]);
   ::close(from[1]);
-  node.in = to[1];
-  node.out = from[0];
+  return {*std::move(process), to[1], from[0]};
 }
 
 void RealCluster::write(Node& node, const std::string& line) {
@@ -128,9 +113,8 @@ std::vector<json> RealCluster::ask_all(const std::vector<std::pair<std::size_t, 
 
 int RealCluster::finish(std::size_t node) {
   ::close(std::exchange(nodes_.at(node).in, -1));
-  int status = 0;
-  ::waitpid(std::exchange(nodes_.at(node).pid, -1), &status, 0);
-  return WIFEXITED(status) ? WEXITSTATUS(status) : -WTERMSIG(status);
+  nodes_.at(node).process.wait();
+  return nodes_.at(node).process.exit_code();
 }
 
 }  // namespace tests::maelstrom

@@ -4,13 +4,13 @@
 // Thread   the one that started it: the processes die with it.
 #pragma once
 
-#include <sys/types.h>
-
 #include <chrono>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
 #include <vector>
+
+#include "node/process/child_process.h"
 
 namespace tests::maelstrom {
 
@@ -40,13 +40,13 @@ class RealCluster {
 
  private:
   struct Node {
-    pid_t pid = -1;
+    node::ChildProcess process;
     int in = -1;
     int out = -1;
     std::string output;  // Since the last whole line.
   };
 
-  void start(Node& node, const std::string& program);
+  static Node start(const std::string& program);
   void write(Node& node, const std::string& line);
   bool carry(std::chrono::steady_clock::time_point deadline);
   void route(const std::string& line);
