@@ -110,12 +110,10 @@ std::optional<Failure> check_alert_timeline(const AlertIncident& incident) {
   return std::nullopt;
 }
 
-// Peers remember only the last five incidents of a group (docs/alerts.md). Returns whether
-// `incident` may have dropped out of them by the time a delivery at `at` reached every peer.
+// Returns whether `incident` may have dropped out of the last `remembered` incidents of its group
+// by the time a delivery at `at` reached every peer.
 bool may_be_forgotten(const AlertIncident& incident, const std::vector<AlertIncident>& incidents,
-                      Time at) {
-  // One less than the limit implies, because a clock step can reorder the incidents.
-  constexpr std::size_t kNewerMin = 4;
+                      Time at, std::size_t remembered) {
   constexpr Duration kReplicatedWithin = 1min;
   if (!incident.first_resolved) return false;
   const auto had_begun = [&](const std::string& firing) {
@@ -128,12 +126,12 @@ bool may_be_forgotten(const AlertIncident& incident, const std::vector<AlertInci
     if (other.group != incident.group || older) continue;
     if (std::ranges::any_of(other.fired, had_begun)) openings += other.names.size();
   }
-  return openings > kNewerMin;
+  return openings > remembered;
 }
 
 // Returns what is missing, or "".
-std::string missing_of_delivery(const AlertStep& step,
-                                const std::vector<AlertIncident>& incidents) {
+std::string missing_of_delivery(const AlertStep& step, const std::vector<AlertIncident>& incidents,
+                                std::size_t remembered) {
   const auto listed = [&](const std::string& name) {
     return std::ranges::any_of(incidents,
                                [&](const AlertIncident& one) { return one.fired.contains(name); });
@@ -144,7 +142,7 @@ std::string missing_of_delivery(const AlertStep& step,
     if (!alert.end && !listed(name) && !listed(step.group)) return name;
     for (const AlertIncident& incident : incidents) {
       if (alert.end && incident.fired.contains(name) && !incident.ended.contains(name) &&
-          !may_be_forgotten(incident, incidents, step.at)) {
+          !may_be_forgotten(incident, incidents, step.at, remembered)) {
         return "the end of " + name + " in " + *incident.names.begin();
       }
     }
@@ -153,10 +151,11 @@ std::string missing_of_delivery(const AlertStep& step,
 }
 
 std::optional<Failure> check_acknowledged_step(const AcknowledgedAlertStep& done,
-                                               const std::vector<AlertIncident>& incidents) {
+                                               const std::vector<AlertIncident>& incidents,
+                                               std::size_t remembered) {
   const AlertStep& step = done.step;
   if (step.action == AlertAction::kDeliver) {
-    const std::string missing = missing_of_delivery(step, incidents);
+    const std::string missing = missing_of_delivery(step, incidents, remembered);
     if (missing.empty()) return std::nullopt;
     return Failure{"safety", "no acknowledged alert is lost", missing + ": " + words_of(step)};
   }
@@ -191,9 +190,11 @@ std::vector<AlertIncident> read_alert_incidents(node::Store& store) {
   return incidents;
 }
 
-std::optional<Failure> check_alert_incidents(
-    const std::vector<AlertIncident>& incidents,
-    const std::vector<AcknowledgedAlertStep>& acknowledged) {
+std::optional<Failure> check_alert_incidents(const std::vector<AlertIncident>& incidents,
+                                             const std::vector<AcknowledgedAlertStep>& acknowledged,
+                                             bool clocks_jump) {
+  // The limit in docs/alerts.md. A clock jump can make one newer incident appear older.
+  const std::size_t remembered = clocks_jump ? 4 : 5;
   for (auto one = incidents.begin(); one != incidents.end(); ++one) {
     if (auto failure = check_alert_timeline(*one)) return failure;
     for (auto other = incidents.begin(); other != one; ++other) {
@@ -203,7 +204,7 @@ std::optional<Failure> check_alert_incidents(
     }
   }
   for (const AcknowledgedAlertStep& done : acknowledged) {
-    if (auto failure = check_acknowledged_step(done, incidents)) return failure;
+    if (auto failure = check_acknowledged_step(done, incidents, remembered)) return failure;
   }
   return std::nullopt;
 }

@@ -37,8 +37,9 @@ struct AcknowledgedAlertStep {
 // Throws if the store cannot be read.
 [[nodiscard]] std::vector<AlertIncident> read_alert_incidents(node::Store& store);
 
+// `clocks_jump` tells whether the run has a fault that sets a clock.
 [[nodiscard]] std::optional<Failure> check_alert_incidents(
     const std::vector<AlertIncident>& incidents,
-    const std::vector<AcknowledgedAlertStep>& acknowledged);
+    const std::vector<AcknowledgedAlertStep>& acknowledged, bool clocks_jump = false);
 
 }  // namespace simulation

@@ -1,5 +1,7 @@
 #include "simulation/run/alert_workload.h"
 
+#include <algorithm>
+
 #include "slack/text/calendar.h"
 #include "slack/text/json_reader.h"
 
@@ -96,7 +98,11 @@ void AlertWorkload::audit(NodeIndex peer, const std::function<void(Duration)>& p
   if (plan_.options.alerts == 0) return;
   pass(kAlertsSettle);
   sign_ins_.audit(pass);
-  auto failure = check_alert_incidents(read_alert_incidents(cluster_.store(peer)), acknowledged_);
+  const bool clocks_jump = std::ranges::any_of(plan_.faults, [](const Fault& fault) {
+    return fault.kind == FaultKind::kClockStep || fault.kind == FaultKind::kFarClock;
+  });
+  auto failure =
+      check_alert_incidents(read_alert_incidents(cluster_.store(peer)), acknowledged_, clocks_jump);
   if (!failure) return;
   failure->at = scheduler_.now();
   verdict_.fail(*std::move(failure));

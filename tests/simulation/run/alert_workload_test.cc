@@ -125,14 +125,17 @@ TEST(AlertChecks, ExcuseAMissingResolutionOnlyInAnIncidentThatPeersHaveForgotten
                          .first_resolved = start,
                          .fired = {name}});
   };
-  const auto fails = [&] {
+  const auto fails = [&](bool clocks_jump) {
     const AlertStep end{AlertAction::kDeliver, 100s, "g", {0}, "web@5-100"};
-    return check_alert_incidents(incidents, {{end, ""}}).has_value();
+    return check_alert_incidents(incidents, {{end, ""}}, clocks_jump).has_value();
   };
   for (const std::int64_t start : {20, 30, 40, 500}) add_incident(start);
-  EXPECT_TRUE(fails());
+  EXPECT_TRUE(fails(/*clocks_jump=*/true));
   add_incident(50);
-  EXPECT_FALSE(fails());
+  EXPECT_FALSE(fails(/*clocks_jump=*/true));
+  EXPECT_TRUE(fails(/*clocks_jump=*/false));
+  add_incident(60);
+  EXPECT_FALSE(fails(/*clocks_jump=*/false));
 }
 
 TEST(AlertChecks, NoticeEachKindOfViolation) {
