@@ -87,10 +87,12 @@ bool may_include(std::string_view path, std::string_view header) {
   if (path.starts_with("node/") && header.starts_with("slack/fake/")) {
     return path.starts_with("node/cli/");
   }
-  // The simulator replaces the node's I/O. Only its disks may use the real store.
+  // The simulator replaces the node's I/O. Only its disks may use the real store, and only its
+  // program may start processes.
   if (path.starts_with("simulation/") && header.starts_with("node/")) {
     return position_of_file(header) <= position_of_folder("node/engine") ||
-           (path.starts_with("simulation/disk/") && header.starts_with("node/disk/"));
+           (path.starts_with("simulation/disk/") && header.starts_with("node/disk/")) ||
+           (path.starts_with("simulation/cli/") && header.starts_with("node/process/"));
   }
   return position_of_file(header) <= position_of_file(path);
 }
