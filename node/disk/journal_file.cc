@@ -139,6 +139,11 @@ void JournalFile::remove_others() {
 }
 
 crdt::Result<crdt::Bytes> JournalFile::read(std::size_t slot, std::size_t count) {
+  // A deleted file stays readable through its descriptor, but the next start would not find it.
+  struct stat status {};
+  if (access_ == Access::kOwner && ::fstat(descriptor_, &status) == 0 && status.st_nlink == 0) {
+    return crdt::Error(failed("read", ENOENT).message);
+  }
   crdt::Bytes bytes(count * kPageBytes, '\0');
   std::size_t done = 0;
   while (done < bytes.size()) {

@@ -222,8 +222,8 @@ void Server::check_journal(crdt::Instant now) {
   if (store_.front->check_journal()) return;
   log_.write(
       Level::kError,
-      "the store's journal is corrupt on disk; rewriting its pending changes from memory. Check "
-      "the disk with dmesg and smartctl -a");
+      "the store's journal is corrupt or was deleted; rewriting its pending changes from memory. "
+      "Check the disk with dmesg and smartctl -a");
 }
 
 void Server::schedule_turn() {

@@ -275,6 +275,14 @@ TEST_F(JournalRepair, AnUnreadableJournalIsNotOverwrittenButReplacedWhenThereIsS
   expect_nothing_lost();
 }
 
+TEST_F(JournalRepair, TheCheckReplacesADeletedJournal) {
+  std::filesystem::remove(journal_files().at(0));
+  put("after the deletion", "1");
+  EXPECT_FALSE(front.check_journal());
+  EXPECT_TRUE(front.check_journal());
+  expect_nothing_lost();
+}
+
 TEST_F(JournalRepair, ADeletedJournalIsReplacedWhenThereIsSpace) {
   std::filesystem::remove(journal_files().at(0));
   set_disk_full(true);
