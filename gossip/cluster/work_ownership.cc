@@ -21,7 +21,11 @@ bool WorkOwnership::owns(std::string_view key, const Requirement& required) cons
   const MemberId self = member_of(self_.key);
   std::vector<MemberId> ready{self};
   for (const auto& [id, member] : membership.members()) {
-    if (member.state == Liveness::kAlive && member.ready) ready.push_back(id);
+    if (!member.ready || member.state == Liveness::kDead) continue;
+    // A linked suspect has usually only answered a probe late, and is still doing its work.
+    const RemotePeer* peer = peers_.find(id);
+    const bool linked = peer != nullptr && peer->link != nullptr;
+    if (member.state == Liveness::kAlive || linked) ready.push_back(id);
   }
   return owner_of(key, qualified(std::move(ready), membership.features(), required)) == self;
 }

@@ -44,6 +44,45 @@ TEST(Ownership, IsSettledSoonAfterAStartAndAfterAFailure) {
   EXPECT_THAT(owners(mesh, {}, 1), ElementsAre(1, 2));
 }
 
+crdt::Bytes without_probes(crdt::BytesView frame) {
+  crdt::HeardNames names;
+  auto read = read_frame(frame, names);
+  crdt::Bytes out;
+  for (const Message& message : read.value().messages) {
+    if (!std::holds_alternative<Swim>(message)) out += encode(message);
+  }
+  return out;
+}
+
+TEST(Ownership, StaysWithALinkedSuspectUntilItIsDeclaredDead) {
+  test::Mesh mesh(3, 1);
+  bool mute = false;
+  mesh.tap([&](std::size_t from, std::size_t, crdt::BytesView frame) {
+    return mute && from == 0 ? without_probes(frame) : crdt::Bytes(frame);
+  });
+  mesh.pass(5s);
+  const auto keys_of_node_1 = [&] {
+    std::set<int> keys;
+    for (int key = 0; key < 60; ++key) {
+      if (mesh.peer(1).on_duty(std::to_string(key))) keys.insert(key);
+    }
+    return keys;
+  };
+  const auto wait_until_node_0_is = [&](std::string_view state) {
+    for (int step = 0; step < 10'000; ++step) {
+      if (mesh.status(1).front().member == state) return true;
+      if (!mesh.deliver_one()) mesh.pass_time();
+    }
+    return false;
+  };
+  const std::set<int> before = keys_of_node_1();
+  mute = true;
+  ASSERT_TRUE(wait_until_node_0_is("suspect"));
+  EXPECT_EQ(keys_of_node_1(), before);
+  ASSERT_TRUE(wait_until_node_0_is("dead"));
+  EXPECT_GT(keys_of_node_1().size(), before.size());
+}
+
 TEST(Ownership, GoesToThePeerThatReachesBothEndsOfABrokenLink) {
   test::Mesh mesh(3, 1);
   mesh.pass(5s);
