@@ -5,12 +5,14 @@
 #include <nlohmann/json.hpp>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "simulation/plan/webhooks.h"
 #include "slack/feature/packed.h"
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/events.h"
 #include "slack/incident/webhooks/ledger.h"
+#include "slack/text/json_reader.h"
 
 namespace simulation {
 namespace {
@@ -80,19 +82,23 @@ std::optional<Failure> check_webhook(const slack::WebhookEndpoint& endpoint,
   std::map<std::string, std::string> names;  // By id.
   std::map<std::string, std::set<std::string>> sent;
   std::map<std::string, std::set<std::string>> accepted;
-  std::set<std::string> confirmed;
+  // By id and timestamp. Two peers can accept one request in different seconds, and each of their
+  // records is then delivered (docs/webhooks.md).
+  std::set<std::pair<std::string, std::string>> confirmed;
   for (const WebhookRequest& request : requests) {
     if (request.url != endpoint.url) continue;
     const std::string name = webhook_event_name(request.body);
     if (names.emplace(request.id, name).first->second != name) {
       return Failure{"safety", "a webhook id names one event", request.id};
     }
-    if (rules.faultless && confirmed.contains(request.id)) {
+    const std::pair delivery(request.id,
+                             slack::string_at(nlohmann::json::parse(request.body), "timestamp"));
+    if (rules.faultless && confirmed.contains(delivery)) {
       return Failure{"safety", "without faults no webhook is repeated", name};
     }
     sent[name].insert(request.id);
     if (request.accepted) accepted[name].insert(request.id);
-    if (request.accepted && request.answered) confirmed.insert(request.id);
+    if (request.accepted && request.answered) confirmed.insert(delivery);
   }
   const auto ledger = store.documents.find("webhook/" + endpoint.name);
   if (ledger == store.documents.end()) {

@@ -33,10 +33,12 @@ TEST(WebhookChecks, NoticeALostEventASecondIdAndARepeat) {
   store.timeline[record.key] = record.value;
   store.documents["webhook/hook"].leaves["since/task.added"].push_back(
       {.value = slack::pack(kRunBegins)});
-  const auto request = [&](const char* id, bool accepted, const char* task = "t") {
+  const auto request = [&](const char* id, bool accepted, const char* task = "t",
+                           const char* time = "12:00:00") {
     const nlohmann::json event{
         {"request", to_string(activity.request)}, {"task", task}, {"subject", nullptr}};
-    const nlohmann::json body{{"type", "task.added"}, {"data", {{"event", event}}}};
+    const nlohmann::json body{
+        {"type", "task.added"}, {"timestamp", time}, {"data", {{"event", event}}}};
     return WebhookRequest{"url", id, body.dump(), accepted, true};
   };
   const auto verdict = [&](const std::vector<WebhookRequest>& requests) {
@@ -50,6 +52,7 @@ TEST(WebhookChecks, NoticeALostEventASecondIdAndARepeat) {
   EXPECT_EQ(verdict({request("a", true), request("a", true, "u")}), "a webhook id names one event");
   EXPECT_EQ(verdict({request("a", true), request("a", true)}),
             "without faults no webhook is repeated");
+  EXPECT_EQ(verdict({request("a", true), request("a", true, "t", "12:00:01")}), "");
 }
 
 }  // namespace
