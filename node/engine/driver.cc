@@ -216,7 +216,7 @@ void Driver::abandon_batch(const crdt::Now& now) {
   notify(Level::kError, std::string(crdt::UnreadableRow().what()) + "; reloading from the store");
   if (read_only()) return disbelieve(now);
   answer_read_only(now);
-  replace_replica(now, Replica::Mode::kReadWrite);
+  resume_writes(now);
 }
 
 void Driver::build(const crdt::Now& now, Replica::Mode mode) {
@@ -275,8 +275,13 @@ void Driver::recover(const crdt::Now& now, const CommitError& error) {
                             error.message);
   if (crdt::planted(crdt::Bug::kMemoryKept)) return batch_.clear();
   answer_read_only(now);
-  if (full) return;
-  // The store was reopened; that may already have helped.
+  if (!full) resume_writes(now);  // The store was reopened, which may already have helped.
+}
+
+// A new Replica repeats the work that failed, so repeated failures must wait for the next probe.
+void Driver::resume_writes(const crdt::Now& now) {
+  const auto previous = std::exchange(failed_at_, now.steady);
+  if (previous && now.steady < *previous + kProbeEvery) return;
   replace_replica(now, Replica::Mode::kReadWrite);
 }
 

@@ -10,12 +10,12 @@
 //          then submit() refuses.
 // Errors   a failed commit drops the Replica, its effects and all links; a new Replica is built
 //          from the store. The requests of that batch are stepped once more, read-only, in a
-//          transaction that is aborted: reads are answered, changes refused with a sentence. Disk
-//          full leaves the Replica read-only: links stay down, and a small write is tried every
-//          kProbeEvery until one holds. Exchanges that the dropped Replica still owed an answer are
-//          given up. Where a Replica wants a new run (Effects::new_run), it is replaced after its
-//          effects, in the same way. After a suspected VM rollback it is replaced before its
-//          next commit (guard_against_rollback).
+//          transaction that is aborted: reads are answered, changes refused with a sentence. A full
+//          disk, or a second failure within kProbeEvery, leaves the Replica read-only: links stay
+//          down, and a small write is tried every kProbeEvery until one holds. Exchanges that the
+//          dropped Replica still owed an answer are given up. Where a Replica wants a new run
+//          (Effects::new_run), it is replaced after its effects, in the same way. After a suspected
+//          VM rollback it is replaced before its next commit (guard_against_rollback).
 // Thread   one.
 #pragma once
 
@@ -117,6 +117,8 @@ class Driver {
   std::optional<Effects> step_all(const crdt::Now& now, crdt::Transaction& txn,
                                   const std::vector<Event>& batch);
   void recover(const crdt::Now& now, const CommitError& error);
+  // REQUIRES a read-only Replica. Replaces it, unless another batch failed within kProbeEvery.
+  void resume_writes(const crdt::Now& now);
   // Whether what the Replica knows and what this transaction read is what is stored.
   [[nodiscard]] bool believable() const;
   void disbelieve(const crdt::Now& now);
@@ -134,8 +136,9 @@ class Driver {
   std::vector<Event> batch_;  // Out of the queue, not yet committed; empty between batches.
   ExchangeId newest_exchange_;
   std::optional<crdt::Instant> wake_at_;
-  std::optional<crdt::Instant> probe_at_;  // Set while read-only.
-  bool outdated_ = false;                  // The Replica has other webhook endpoints than config_.
+  std::optional<crdt::Instant> probe_at_;   // Set while read-only.
+  std::optional<crdt::Instant> failed_at_;  // When a batch last failed, except for a full disk.
+  bool outdated_ = false;                   // The Replica has other webhook endpoints than config_.
   std::optional<crdt::Instant> replace_at_;
   bool misled_ = false;  // A read failed while the Replica was built.
 };

@@ -125,6 +125,20 @@ TEST_F(DriverTest, WhereWorkBetweenCommitsFailsTheReplicaIsBuiltAnewFromWhatIsSt
   EXPECT_THAT(list(), HasSubstr("one"));
 }
 
+TEST_F(DriverTest, ASecondFailureInARowWaitsForTheProbe) {
+  start();
+  for (const bool second : {false, true}) {
+    loud_store.fail_ahead();
+    list();
+    EXPECT_EQ(driver->read_only(), second);
+  }
+  list();
+  EXPECT_EQ(driver->wake_at(), now.steady + Driver::kProbeEvery);
+  pass(Driver::kProbeEvery);
+  list();
+  EXPECT_FALSE(driver->read_only());
+}
+
 TEST_F(DriverTest, NewSettingsApplyAtOnceAndSurviveARebuild) {
   start();
   node::ReplicaConfig next = config();
