@@ -77,6 +77,13 @@ TEST_F(ArchiveTest, SeesThatSomebodyNeverHadWhatIsForgotten) {
   EXPECT_EQ(property(), "nothing is forgotten that somebody never had");
 }
 
+TEST_F(ArchiveTest, LetsAnUnreplicatedWebhookReceiptExpireWithItsEvent) {
+  const crdt::Record receipt = node::timeline_record("webhook/hook", kOld, {1, 2}, "w");
+  archive.committed(one, put(receipt), none, none);
+  archive.committed(one, erased(receipt), none, later);
+  EXPECT_EQ(property(), "");
+}
+
 TEST_F(ArchiveTest, SeesThatSomethingForgottenComesBack) {
   archive.committed(one, put(record(kOld)), later, later);
   EXPECT_EQ(property(), "nothing that is forgotten comes back");
