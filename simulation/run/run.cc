@@ -276,9 +276,9 @@ class Runner {
     std::uint64_t written = 0;
     std::uint64_t sent = 0;
     Time begin{};
-    // Minutes after its start a node walks its store and sweeps the log: once each.
-    std::size_t sweeps = cluster_.size();
-    const auto changed = [&] { return writes() != written && sweeps-- > 0; };
+    // Each node may still sweep its log and update its incident index, once each.
+    std::size_t late_writes = 2 * cluster_.size();
+    const auto changed = [&] { return writes() != written && late_writes-- > 0; };
     // Who left last stands on every board, and Slack takes a few a minute.
     std::uint64_t calls = 0;
     const Time boards_until = scheduler_.now() + kBoardsMax;
