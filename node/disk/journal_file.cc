@@ -51,6 +51,13 @@ std::size_t first_unwritten(int descriptor, std::size_t pages) {
   return std::min(written / JournalStorage::kPageBytes, pages);
 }
 
+// Neither test is enough alone: the folder may have been renamed, and some files report no links.
+bool is_deleted(int descriptor, const std::string& path) {
+  struct stat status {};
+  return ::fstat(descriptor, &status) == 0 && status.st_nlink == 0 &&
+         ::access(path.c_str(), F_OK) != 0;
+}
+
 }  // namespace
 
 JournalFile::~JournalFile() { take(-1, 0); }
@@ -140,8 +147,7 @@ void JournalFile::remove_others() {
 
 crdt::Result<crdt::Bytes> JournalFile::read(std::size_t slot, std::size_t count) {
   // A deleted file stays readable through its descriptor, but the next start would not find it.
-  struct stat status {};
-  if (access_ == Access::kOwner && ::fstat(descriptor_, &status) == 0 && status.st_nlink == 0) {
+  if (access_ == Access::kOwner && is_deleted(descriptor_, path_)) {
     return crdt::Error(failed("read", ENOENT).message);
   }
   crdt::Bytes bytes(count * kPageBytes, '\0');
