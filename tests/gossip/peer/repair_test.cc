@@ -8,6 +8,7 @@
 #include "crdt/repository/keyspace.h"
 #include "gossip/peer/peer.h"
 #include "gossip/protocol/wire.h"
+#include "tests/gossip/peer/accusation.h"
 #include "tests/support/case_count.h"
 #include "tests/support/gossip/mesh.h"
 
@@ -268,7 +269,7 @@ TEST(PeerRepairOfThree, RandomSchedulesWithDamageEndEqualAndSound) {
       ASSERT_EQ(mesh.document(0, key), mesh.document(1, key)) << "seed " << seed;
       ASSERT_EQ(mesh.document(0, key), mesh.document(2, key)) << "seed " << seed;
     }
-    ASSERT_THAT(mesh.notices(), Not(Contains(HasSubstr(": it ")))) << "seed " << seed;
+    ASSERT_THAT(mesh.notices(), Not(Contains(test::is_accusation()))) << "seed " << seed;
   }
 }
 

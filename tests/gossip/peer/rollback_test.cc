@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "gossip/peer/peer.h"
+#include "tests/gossip/peer/accusation.h"
 #include "tests/support/case_count.h"
 #include "tests/support/gossip/mesh.h"
 
@@ -14,7 +15,6 @@ namespace {
 
 using test::Mesh;
 using testing::Contains;
-using testing::HasSubstr;
 using testing::Not;
 
 void cut_all(Mesh& mesh) {
@@ -143,7 +143,7 @@ TEST(PeerRollback, RandomSchedulesWithPushesAndRollbacksEndEqual) {
     mesh.heal();
     ASSERT_TRUE(mesh.settle(120)) << "seed " << seed;
     ASSERT_TRUE(mesh.equal()) << "seed " << seed;
-    ASSERT_THAT(mesh.notices(), Not(Contains(HasSubstr(": it ")))) << "seed " << seed;
+    ASSERT_THAT(mesh.notices(), Not(Contains(test::is_accusation()))) << "seed " << seed;
   }
 }
 
