@@ -19,13 +19,15 @@ bool WorkOwnership::owns(std::string_view key, const Requirement& required) cons
   if (!readiness_.working() || !caught_up()) return false;
   const Membership& membership = detector_.membership();
   const MemberId self = member_of(self_.key);
+  const auto linked = [&](const MemberId& id) {
+    const RemotePeer* peer = peers_.find(id);
+    return peer != nullptr && peer->link != nullptr;
+  };
   std::vector<MemberId> ready{self};
   for (const auto& [id, member] : membership.members()) {
     if (!member.ready || member.state == Liveness::kDead) continue;
     // A linked suspect has usually only answered a probe late, and is still doing its work.
-    const RemotePeer* peer = peers_.find(id);
-    const bool linked = peer != nullptr && peer->link != nullptr;
-    if (member.state == Liveness::kAlive || linked) ready.push_back(id);
+    if (member.state == Liveness::kAlive || linked(id)) ready.push_back(id);
   }
   return owner_of(key, qualified(std::move(ready), membership.features(), required)) == self;
 }

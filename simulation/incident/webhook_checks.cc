@@ -27,13 +27,12 @@ std::string webhook_event_name(std::string_view type, const std::string& request
   return std::string(type) + ' ' + task + ' ' + subject + " of request " + request;
 }
 
-std::string webhook_event_name(const std::string& body) {
-  const auto json = nlohmann::json::parse(body);
-  const nlohmann::json& event = json.at("data").at("event");
+std::string webhook_event_name(const nlohmann::json& body) {
+  const nlohmann::json& event = body.at("data").at("event");
   const auto text = [&](const char* key) {
     return event.at(key).is_null() ? "" : event.at(key).get<std::string>();
   };
-  return webhook_event_name(json.at("type").get<std::string>(), text("request"), text("task"),
+  return webhook_event_name(body.at("type").get<std::string>(), text("request"), text("task"),
                             text("subject"));
 }
 
@@ -87,12 +86,12 @@ std::optional<Failure> check_webhook(const slack::WebhookEndpoint& endpoint,
   std::set<std::pair<std::string, std::string>> confirmed;
   for (const WebhookRequest& request : requests) {
     if (request.url != endpoint.url) continue;
-    const std::string name = webhook_event_name(request.body);
+    const auto body = nlohmann::json::parse(request.body);
+    const std::string name = webhook_event_name(body);
     if (names.emplace(request.id, name).first->second != name) {
       return Failure{"safety", "a webhook id names one event", request.id};
     }
-    const std::pair delivery(request.id,
-                             slack::string_at(nlohmann::json::parse(request.body), "timestamp"));
+    const std::pair delivery(request.id, slack::string_at(body, "timestamp"));
     if (rules.faultless && confirmed.contains(delivery)) {
       return Failure{"safety", "without faults no webhook is repeated", name};
     }
