@@ -7,6 +7,7 @@
 #include "crdt/base/check.h"
 #include "gossip/crypto/node_signature.h"
 #include "gossip/protocol/config.h"
+#include "gossip/roster/join_refusal.h"
 #include "gossip/roster/letters.h"
 
 namespace gossip {
@@ -37,16 +38,15 @@ std::optional<Error> conflict(const Roster& roster, const Member& member) {
     const bool same = key == member.node_key;
     if (standing.member.state == RosterState::kRemoved) {
       if (same) {
-        return Error(
-            "this peer's key was permanently removed from the cluster; join from an empty "
-            "directory with a new token");
+        return Error(std::string(kKeyRemoved) +
+                     " from the cluster; join from an empty directory with a new token");
       }
       continue;
     }
     ++count;
-    if (same) return Error("this peer is already a member, as " + standing.member.name);
+    if (same) return Error(std::string(kAlreadyMember) + ", as " + standing.member.name);
     if (standing.member.name == member.name) {
-      return Error("a member named " + member.name + " already exists; choose another --name");
+      return Error("a member named " + member.name + std::string(kNameTaken));
     }
     if (standing.member.address == member.address) {
       return Error(standing.member.name + " already has the address " + member.address +

@@ -1,6 +1,7 @@
 // Operators' part that makes tokens and lets nodes join with them.
 #include <algorithm>
 
+#include "gossip/roster/join_refusal.h"
 #include "gossip/roster/token.h"
 #include "simulation/run/operators.h"
 
@@ -128,11 +129,11 @@ void Operators::refused(std::size_t order, const std::string& why) {
   state.broken_off = why;
   const auto says = [&](std::string_view words) { return why.find(words) != std::string::npos; };
   // Its removal went with a disk: whoever clears up removes it, and leaves it at that.
-  state.clears_up = hurried_ && says("is called");
+  state.clears_up = hurried_ && says(gossip::kNameTaken);
   if (state.clears_up) return change(order, gossip::RosterState::kRemoved);
-  if (says("is a member already")) {
+  if (says(gossip::kAlreadyMember)) {
     state.next_token = (state.next_token + 1) % state.tokens.size();
-  } else if (says("for ever")) {  // Somebody removed what had been let in and did not know it.
+  } else if (says(gossip::kKeyRemoved)) {  // It was admitted, never learned so, and was removed.
     state.folder = 0;
     state.next_token = state.tokens.size();
   } else if (!why.starts_with(Joining::kUnanswered)) {
