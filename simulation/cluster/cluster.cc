@@ -170,6 +170,7 @@ void Cluster::launch(Node& node) {
     node.driver =
         std::make_unique<node::Driver>(*node.store, node, node.config, node.memory->seed, now);
     node.driver->guard_against_rollback(node.memory->detector, [this, &node] {
+      rebuilt_at_ = scheduler_.now();
       const crdt::Rng::Seed drawn = crdt::draw_seed(node.memory->kernel);
       return node.memory->seed = node::mix_with_clocks(drawn, node.clock.at(scheduler_.now()));
     });

@@ -137,6 +137,8 @@ class Cluster final : private NetworkUser {
   [[nodiscard]] std::size_t queue_max() const { return queue_max_; }
   // How many Replicas there have been: each draws an id.
   [[nodiscard]] std::uint64_t replicas() const;
+  // When a running node last replaced its Replica, which closes its links.
+  [[nodiscard]] std::optional<Time> rebuilt_at() const { return rebuilt_at_; }
   [[nodiscard]] std::uint64_t batches() const { return batches_; }
   // What the nodes noted last, oldest first.
   [[nodiscard]] const std::deque<std::string>& notices() const { return notices_; }
@@ -195,6 +197,7 @@ class Cluster final : private NetworkUser {
   std::uint64_t next_exchange_ = 1;
   std::size_t queue_max_ = 0;
   std::uint64_t batches_ = 0;
+  std::optional<Time> rebuilt_at_;
   std::deque<std::string> notices_;
   std::string united_;
   std::string went_back_;

@@ -142,7 +142,11 @@ class Runner {
 
   [[nodiscard]] bool good() const { return !verdict_.failure(); }
 
-  [[nodiscard]] bool calm() const { return nemesis_.calm() && operators_.calm(); }
+  // Clock drift alone can make a node suspect a VM rollback and replace its Replica.
+  [[nodiscard]] bool calm() const {
+    const Time earliest = scheduler_.now() - Nemesis::kRecoversIn;
+    return nemesis_.calm() && operators_.calm() && cluster_.rebuilt_at() < earliest;
+  }
 
   void fail(std::string kind, std::string property, std::string detail) {
     verdict_.fail({std::move(kind), std::move(property), std::move(detail), scheduler_.now()});

@@ -153,6 +153,15 @@ TEST(VmRollback, ADelayedRequestGivesNoSignal) {
   EXPECT_EQ(report.failure->property, "no acknowledged change is lost");
 }
 
+// The clock of b is 2 s slow when its first request arrives. It answers without links.
+TEST(VmRollback, ASignalFromClockDriftAloneIsHarmless) {
+  const auto plan = simulation::parse_plan(
+      "options seed=963036987 nodes=2 length_us=340000000 drift_ppm=10000 faults=none\n"
+      "5:36.531276 command trigger=1 user=U1 channel=C1 to=b doubles= text=add job 1 of C1\n");
+  ASSERT_TRUE(plan) << plan.error().message;
+  expect_valid_run(*plan);
+}
+
 // Each of 33 faults can give the boards of 164 channels another owner.
 TEST(VmRollback, FrequentTakeoversStayWithinSlacksRateLimits) {
   simulation::Options options;
