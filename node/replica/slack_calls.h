@@ -75,6 +75,7 @@ class SlackCalls {
   std::map<OutageKey, Outage> outages_;
   int failures_in_a_row_ = 0;  // Of the transport or the configured bot token.
   std::optional<crdt::Instant> aside_since_;
+  crdt::Instant no_burst_until_ = crdt::Instant::min();
   std::uint64_t sent_ = 0;
   std::uint64_t rate_limited_ = 0;
   std::uint64_t unanswered_ = 0;

@@ -82,6 +82,17 @@ TEST(Run, ComesBackFromItsReportAsJson) {
   EXPECT_EQ(to_json(*read), to_json(report));
 }
 
+// Each peer hands its work to the next one, which must not begin with a burst every time.
+TEST(Run, StaysWithinSlacksRateLimitsWhileMostCallsFail) {
+  for (const std::uint64_t seed : {2, 3}) {
+    Plan plan = short_plan(seed, "none", 3min);
+    plan.faults.push_back({FaultKind::kSlackFailing, 20s, 150s, {0, 1, 2, 3, 4}, 600});
+    const Report report = run(plan, {});
+    EXPECT_FALSE(report.failure) << line_of(*report.failure, seed, "");
+    EXPECT_GT(report.coverage.count(Mark::kCallFailed), 50u);
+  }
+}
+
 // --- planted bugs -----------------------------------------------------------------------------
 
 TEST(Run, FindsAStoreThatForgets) {
