@@ -5,6 +5,7 @@
 
 #include "gossip/swim/membership.h"
 #include "simulation/core/virtual_time.h"
+#include "simulation/plan/options.h"
 
 namespace simulation {
 
@@ -38,5 +39,11 @@ inline constexpr std::uint64_t kQueueMax = 8'192;  // Of events: far above what 
 inline constexpr std::uint64_t kBytesFixed = 256 << 10;
 inline constexpr std::uint64_t kBytesPerChange = 24
                                                  << 10;  // Stored: document, log, records, marks.
+
+// With tiny offers on slow links, a scan of a few thousand log rows takes more than a minute.
+[[nodiscard]] inline bool scans_slowly(const Options& options) {
+  constexpr Duration kDelayPerRowMax = 4ms;
+  return options.delay_mean > kDelayPerRowMax * static_cast<Duration::rep>(options.offer_rows);
+}
 
 }  // namespace simulation

@@ -195,8 +195,9 @@ class Runner {
 
   void converge() {
     const Time begin = scheduler_.now();
+    const bool slow = nemesis_.hidden_rollbacks() > 0 || scans_slowly(plan_.options);
     while (good() && !(unlinked(cluster_, core()).empty() && equal(cluster_, core()))) {
-      if (scheduler_.now() - begin > (nemesis_.hidden_rollbacks() > 0 ? kHealMax : kConvergeMax)) {
+      if (scheduler_.now() - begin > (slow ? kHealMax : kConvergeMax)) {
         return fail("liveness", "after healing all peers become equal",
                     differences(cluster_, core()));
       }

@@ -5,6 +5,7 @@
 #include "node/state/records.h"
 #include "simulation/check/boards.h"
 #include "simulation/cluster/store_view.h"
+#include "simulation/run/bounds.h"
 #include "slack/inbound/request.h"
 #include "slack/incident/model/click.h"
 #include "slack/outbound/rate_budget.h"
@@ -19,13 +20,6 @@ constexpr Duration kSpreadMax = 1s;
 constexpr Duration kSpreadDelayMax = 10ms;  // Of links, on average.
 constexpr Duration kToldWithin = 10s;       // A call of Slack's, and its commit before.
 constexpr Duration kRedispatch = 50ms;      // A load balancer's pause before it tries another peer.
-
-// Replies do not wait for a peer that is scanning the log. With tiny offers on slow links, a scan
-// after a fault outlasts Nemesis::kRecoversIn.
-bool scans_end_in_time(const Options& options) {
-  constexpr Duration kDelayPerRowMax = 4ms;
-  return options.delay_mean <= kDelayPerRowMax * static_cast<Duration::rep>(options.offer_rows);
-}
 
 }  // namespace
 
@@ -253,8 +247,8 @@ Oracle::Kept Traffic::kept(std::size_t index, NodeIndex node, const Try& trial) 
   if (!trial.promise.first || !same) return kept;
   if (!pressed(index)) kept.here = holds(node, index, trial.asked);
   if (!trial.calm || !calm_() || held >= kHeldMin) return kept;
-  if (plan_.options.sparse()) return kept;  // Only who is linked has it by then.
-  if (!scans_end_in_time(plan_.options)) return kept;
+  if (plan_.options.sparse()) return kept;       // Only who is linked has it by then.
+  if (scans_slowly(plan_.options)) return kept;  // Replies do not wait for a scanning peer.
   coverage_.reach(Mark::kAllHadIt);
   for (NodeIndex other = 0; other < cluster_.size(); ++other) {
     if (cluster_.belongs(other) && !holds(other, index, trial.asked)) kept.missing = other;
