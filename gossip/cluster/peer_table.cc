@@ -33,7 +33,7 @@ const RemotePeer* PeerTable::detach(const Link& link) {
   RemotePeer& peer = peers_.at(link.key());
   peer.link = nullptr;
   peer.last_head = link.their_head;
-  if (link.sender.resumed()) peer.last_cursor = link.sender.told();
+  if (link.sender.resumed()) peer.last_cursor = link.sender.confirmed();
   return &peer;
 }
 

@@ -60,7 +60,8 @@ std::vector<crdt::Bytes> LinkOpener::decrypt(Instant now, crdt::WallTime wall, L
                                              crdt::BytesView bytes) {
   link.timers.on_received();
   const auto& proven = link.channel.remote_static();
-  if (proven && roster_.removed(*proven)) return {};  // Nothing is accepted from a removed peer.
+  // Nothing is accepted from a removed peer, or by one.
+  if (proven && (roster_.removed(*proven) || roster_.removed(self_.key))) return {};
   authorizer_.set_time(now, wall);
   crdt::Result<Received> received = link.channel.receive(bytes);
   if (!received) {
@@ -104,16 +105,18 @@ SecureChannel LinkOpener::make_channel(Authorizer::Connection connection) {
   return SecureChannel(std::move(channel), rng_);
 }
 
-// The peer was unreachable when it was removed. Without this notice it would keep accepting writes
-// that no other peer receives. It closes the link when it has read the entry.
+// One end of the link was removed, and the other peer has missed the entry. A removed peer would keep
+// accepting writes that nobody receives, and a member would wait for this one for ever. The other peer
+// closes the link when it has read the entry.
 void LinkOpener::send_removal_notice(Instant now, Link& link) {
   Hello hello = profiles_.hello(repository_.head());
   hello.secrets = {};
   link.send(hello);
+  const PublicKey& removed = roster_.removed(link.key()) ? link.key() : self_.key;
   // The row number leaves a gap, so that the peer's cursor cannot advance over it.
-  link.send(Push{repository_.head() + 2, false, {{}, {roster_.removal_of(link.key())}}});
+  link.send(Push{repository_.head() + 2, false, {{}, {roster_.removal_of(removed)}}});
   link.flush(now, output_);
-  unknown_.log_removal_notice(now, roster_.find(link.key())->member.name);
+  if (removed != self_.key) unknown_.log_removal_notice(now, roster_.find(removed)->member.name);
 }
 
 }  // namespace gossip

@@ -146,8 +146,8 @@ void Peer::update_topology(Instant now) {
 
 void Peer::update_liveness(Instant now) {
   const PublicKey& key = parts_->self.key;
-  const bool eligible =
-      !roster().joining(key) && !roster().removed(key) && parts_->repository.catching_up().empty();
+  const bool eligible = !roster().joining(key) && !roster().removed(key) && !leaving() &&
+                        parts_->repository.catching_up().empty();
   parts_->detector.set_ready(now, parts_->ownership.update(now, eligible));
   for (const MemberId member : parts_->detector.flush()) {
     Link* link = parts_->detector.apply_change(member);
@@ -165,6 +165,18 @@ void Peer::set_secrets(std::uint64_t signing_mark, crdt::Bytes member_secrets) {
   if (parts_->profiles.set_signing_fingerprint(signing_mark)) {
     parts_->replicator.announcer().announce_later();
   }
+}
+
+void Peer::inquire(Instant now, std::uint64_t seq) {
+  parts_->replicator.offers().expedite_up_to(seq);
+  parts_->writes.inquire(now, seq);
+}
+
+bool Peer::start_removal(const PublicKey& key, const crdt::Record& entry) {
+  const RemotePeer* peer = parts_->peers.find(key);
+  if (peer == nullptr || peer->link == nullptr) return false;
+  parts_->replicator.removal().start(*peer->link, entry.value);
+  return true;
 }
 
 Peer::Reach Peer::reach() const {
@@ -205,11 +217,13 @@ void Peer::limit_horizon(const crdt::HorizonLimit& limit) {
 void Peer::set_willing(bool willing) { parts_->ownership.set_willing(willing); }
 
 bool Peer::awaited(std::uint64_t seq) const { return parts_->writes.awaited(seq); }
-void Peer::inquire(Instant now, std::uint64_t seq) { parts_->writes.inquire(now, seq); }
 std::vector<Holder> Peer::holders(std::uint64_t seq) const { return parts_->writes.holders(seq); }
 std::vector<std::string> Peer::missing(Census& census) {
   return parts_->writes.missing(last_event_, census);
 }
+void Peer::cancel_removal() { parts_->replicator.removal().cancel(); }
+RemovalProgress Peer::removal_progress() const { return parts_->replicator.removal().progress(); }
+bool Peer::leaving() const { return parts_->replicator.departure().leaving(); }
 bool Peer::complete() const { return parts_->writes.complete(); }
 bool Peer::has_heard_all() const { return parts_->peers.synchronized(); }
 bool Peer::pushes_to_all() const { return parts_->writes.pushes_to_all(); }

@@ -78,14 +78,26 @@ class Peer : public PeerLimits {
 
   // Whether a live, linked peer was sent row `seq` and has not acknowledged it.
   [[nodiscard]] bool awaited(std::uint64_t seq) const;
-  // Asks the peers without a link whether they have row `seq`. Repeated calls are throttled.
+  // Speeds up holders(seq): sends delayed offers, and asks the peers without a link. Repeated calls
+  // are throttled.
   void inquire(crdt::Instant now, std::uint64_t seq);
-  // Returns every other peer and whether it has stored row `seq`.
+  // Returns every other peer and whether it has stored the log up to row `seq`.
   [[nodiscard]] std::vector<Holder> holders(std::uint64_t seq) const;
   // Checks that every peer has stored all that any peer had when `census` began, and returns the
   // names of those not yet confirmed. Start with an empty census, and call again until the result
   // is empty. A peer that is unreachable or catching up restarts the census.
   [[nodiscard]] std::vector<std::string> missing(Census& census);
+
+  // --- Removal without data loss (gossip/peer/departure.h) ---
+
+  // Asks the peer with this key to hand over its data and then store `entry`, which removes it.
+  // Replaces the previous request. Returns false if there is no link with that peer.
+  [[nodiscard]] bool start_removal(const PublicKey& key, const crdt::Record& entry);
+  // Lets that peer resume, unless it has already stored the entry.
+  void cancel_removal();
+  [[nodiscard]] RemovalProgress removal_progress() const;
+  // Whether this node is being removed. Each write delays the removal, so make none.
+  [[nodiscard]] bool leaving() const;
 
   // --- Connectivity ---
 

@@ -36,7 +36,9 @@ Replicator::Replicator(const LocalNode& self, crdt::Repository& repository, Link
       offer_receiver_(repository, cursors_, buffer_, forks_, scans_, tree_),
       answer_receiver_(self.epoch, repository, retention_, roster_sync_, assembler_, buffer_,
                        scans_, repairer_, anti_entropy_, forks_, pushes_, refusals),
-      holder_query_(member_of(self.key), repository, links, peers, tree_, buffer_, offers_, rng) {}
+      holder_query_(member_of(self.key), repository, links, peers, tree_, buffer_, offers_, rng),
+      departure_(repository, links, offers_, scans_, roster_sync_, output),
+      removal_(links, departure_) {}
 
 void Replicator::load() {
   roster_sync_.load();  // This may erase the cursors.
@@ -60,18 +62,20 @@ void Replicator::on_closed(Instant now, const Link& link) {
   buffer_.forget(link.id);
   assembler_.forget(link.id);
   cursors_.forget(link.id);
+  departure_.on_closed(link.id);
+  removal_.on_closed(link.id);
   if (link.hello) announcer_.on_links_changed();
 }
 
 LinkResult Replicator::on_message(Instant now, Link& link, const Message& message) {
   if (const auto* push = std::get_if<Push>(&message)) {
-    return push_receiver_.on_push(now, link, *push);
+    if (!departure_.leaving()) return push_receiver_.on_push(now, link, *push);
   } else if (const auto* pushed = std::get_if<Pushed>(&message)) {
     pushes_.on_acknowledged(link, *pushed);
   } else if (const auto* resume = std::get_if<Resume>(&message)) {
     return on_resume(now, link, *resume);
   } else if (const auto* offer = std::get_if<Offer>(&message)) {
-    offer_receiver_.on_offer(now, link, *offer);
+    if (!departure_.leaving()) offer_receiver_.on_offer(now, link, *offer);
   } else if (const auto* expand = std::get_if<Expand>(&message)) {
     return offers_.on_expand(link, *expand);
   } else if (const auto* resolved = std::get_if<Resolved>(&message)) {
@@ -93,12 +97,15 @@ LinkResult Replicator::on_message(Instant now, Link& link, const Message& messag
     holder_query_.on_inquiry(now, link, *inquiry);
   } else if (const auto* holding = std::get_if<Holding>(&message)) {
     holder_query_.on_holding(link, *holding);
+  } else if (const auto* removal = std::get_if<Removal>(&message)) {
+    departure_.on_message(link, *removal);
+    removal_.on_message(link, *removal);
   } else if (std::holds_alternative<Ping>(message)) {
     link.send(Pong{});
   } else if (std::holds_alternative<Pong>(message)) {
     answers_.on_pong(link);
   }
-  static_assert(std::variant_size_v<Message> == 19, "route the new message kind");
+  static_assert(std::variant_size_v<Message> == 20, "route the new message kind");
   return std::nullopt;
 }
 
@@ -123,6 +130,7 @@ void Replicator::settle(Instant now, Instant last_event) {
   }
   cursors_.end_batch(now);
   if (!forks_.forked()) catch_up_.update(last_event);  // After a fork, the next epoch catches up.
+  departure_.end_batch(now);
 }
 
 void Replicator::send(Instant now) {

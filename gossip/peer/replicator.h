@@ -15,6 +15,8 @@
 #include "gossip/link/link_error.h"
 #include "gossip/link/local_node.h"
 #include "gossip/link/refusals.h"
+#include "gossip/peer/departure.h"
+#include "gossip/peer/removal_request.h"
 #include "gossip/protocol/output.h"
 #include "gossip/receive/answer_receiver.h"
 #include "gossip/receive/cursor_tracker.h"
@@ -75,12 +77,15 @@ class Replicator {
   }
 
   [[nodiscard]] PushSender& pushes() { return pushes_; }
+  [[nodiscard]] OfferSender& offers() { return offers_; }
   [[nodiscard]] BroadcastTree& tree() { return tree_; }
   [[nodiscard]] Announcer& announcer() { return announcer_; }
   [[nodiscard]] RosterSync& roster_sync() { return roster_sync_; }
   [[nodiscard]] Repairer& repairer() { return repairer_; }
   [[nodiscard]] RetentionGuard& retention() { return retention_; }
   [[nodiscard]] HolderQuery& holder_query() { return holder_query_; }
+  [[nodiscard]] RemovalRequest& removal() { return removal_; }
+  [[nodiscard]] const Departure& departure() const { return departure_; }
   [[nodiscard]] const CatchUpState& catch_up() const { return catch_up_; }
   [[nodiscard]] const AntiEntropy& anti_entropy() const { return anti_entropy_; }
 
@@ -120,6 +125,9 @@ class Replicator {
   OfferReceiver offer_receiver_;
   AnswerReceiver answer_receiver_;
   HolderQuery holder_query_;
+
+  Departure departure_;
+  RemovalRequest removal_;
 };
 
 }  // namespace gossip

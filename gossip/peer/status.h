@@ -18,9 +18,9 @@ struct PeerStatus {
   std::string address;
   // "linked", "dialling" or "down". "relayed" for a live peer whose changes arrive through others.
   std::string state;
-  std::uint64_t their_cursor = 0;  // Its last known position in the local log.
+  std::uint64_t their_cursor = 0;  // The position in the local log that it has confirmed.
   std::uint64_t our_cursor = 0;    // This node's position in its log.
-  std::uint64_t lag = 0;           // Rows of the local log that it lacks.
+  std::uint64_t lag = 0;           // Rows of the local log that it has not confirmed.
   bool catching_up = false;        // It reports that its store is catching up.
   std::uint64_t their_head = 0;    // The last known head of its log.
   PublicKey public_key;
@@ -41,10 +41,17 @@ struct PeerStatus {
   FeatureVersions features;            // The features that it last announced.
 };
 
-// Whether another peer has confirmed that it has stored a row of the local log.
+// Whether another peer has confirmed that it has stored the local log up to a row.
 struct Holder {
   std::string name;
   bool durable = false;
+};
+
+// The progress of Peer::start_removal(). The roster shows whether the peer has been removed.
+struct RemovalProgress {
+  bool committed = false;    // The entry was sent. Before that, the peer cannot have been removed.
+  bool refused = false;      // One of the two peers is leaving at another request.
+  bool link_closed = false;  // This also happens when the removal succeeds.
 };
 
 // The progress of Peer::missing().

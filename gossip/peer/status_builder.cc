@@ -51,7 +51,7 @@ void StatusBuilder::add_link(const Link& link, PeerStatus& status) const {
   status.state = "linked";
   if (seed_of_dial(link.address)) status.address = link.dialed_address();
   status.their_head = link.their_head;
-  if (link.sender.resumed()) status.their_cursor = link.sender.told();
+  if (link.sender.resumed()) status.their_cursor = link.sender.confirmed();
   status.catching_up = link.catching_up;
   status.software = software_in(link.channel.remote_payload());
   status.letter = link.hello->letter;
@@ -63,7 +63,7 @@ void StatusBuilder::add_link(const Link& link, PeerStatus& status) const {
 }
 
 // Until the first scan ends, the stored cursor may belong to an epoch with other row numbers. It is
-// capped, so that an operator who removes a rolled-back peer does not think its data is all here.
+// capped, so that an operator does not think that all data of a rolled-back peer is here.
 std::uint64_t StatusBuilder::cursor_for(const RemotePeer& peer) const {
   const std::uint64_t stored = repository_.cursor(view_of(peer.key().bytes)).seq;
   if (peer.link == nullptr) return stored;

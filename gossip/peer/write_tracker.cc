@@ -22,7 +22,7 @@ std::vector<Holder> WriteTracker::holders(std::uint64_t seq) const {
   std::vector<Holder> all;
   for (const auto& [key, peer] : peers_.all()) {
     if (!counts(peer)) continue;
-    const bool acknowledged = peer.link != nullptr && (peer.link->sender.holds(seq) ||
+    const bool acknowledged = peer.link != nullptr && (peer.link->sender.settled(seq) ||
                                                        crdt::planted(crdt::Bug::kHeldOnFaith));
     const bool confirmed = topology_.sparse() && query_.confirmed(key).seq >= seq;
     all.push_back({peer.config.name, acknowledged || confirmed});

@@ -264,6 +264,23 @@ struct Addresses {
   bool operator==(const Addresses&) const = default;
 };
 
+// One step of the exchange that removes a peer without losing its data (gossip/peer/departure.h).
+struct Removal {
+  enum class Step : std::uint8_t {
+    kRequest,  // To the leaving peer: stop accepting changes, and send the rest of the log.
+    kReady,    // From the leaving peer: the receiver has acknowledged the whole log.
+    kCommit,   // To the leaving peer: store `entry`.
+    kCancel,   // To the leaving peer: resume normal operation.
+    kRefuse,   // From the leaving peer: it does not take part in this attempt.
+  };
+
+  Step step = Step::kRequest;
+  std::uint32_t attempt = 0;  // Chosen by the sender of kRequest.
+  crdt::Bytes entry{};        // With kCommit, the value of the signed roster entry.
+
+  bool operator==(const Removal&) const = default;
+};
+
 struct Ping {
   bool operator==(const Ping&) const = default;
 };
@@ -274,6 +291,6 @@ struct Pong {
 
 using Message =
     std::variant<Hello, Resume, Linked, Push, Pushed, Offer, Expand, Resolved, Want, FragmentPart,
-                 Records, Ping, Pong, Lacking, Swim, Compare, Inquiry, Holding, Addresses>;
+                 Records, Ping, Pong, Lacking, Swim, Compare, Inquiry, Holding, Addresses, Removal>;
 
 }  // namespace gossip

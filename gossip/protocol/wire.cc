@@ -17,10 +17,38 @@ using crdt::Error;
 using crdt::Result;
 
 // The first octet of a message.
-enum Kind : std::uint8_t { kPlain, kPacked, kNames, kPush, kPushed, kCompare, kAddresses };
+enum Kind : std::uint8_t {
+  kPlain,
+  kPacked,
+  kNames,
+  kPush,
+  kPushed,
+  kCompare,
+  kAddresses,
+  kRemoval
+};
 
 // Nothing for a message that is to be skipped.
 using Decoded = Result<std::optional<Message>>;
+
+Bytes removal_body(const Removal& removal) {
+  const char step = static_cast<char>(removal.step);
+  return crdt::ByteWriter()
+      .octets({&step, 1})
+      .varint(removal.attempt)
+      .short_run(removal.entry)
+      .take();
+}
+
+Decoded decode_removal(BytesView body) {
+  crdt::ByteReader in(body);
+  const auto step = static_cast<Removal::Step>(in.octet());
+  const std::uint64_t attempt = in.varint();
+  const BytesView entry = in.short_run();
+  if (in.bad() || attempt > UINT32_MAX) return Error("malformed removal message");
+  if (step > Removal::Step::kRefuse) return std::optional<Message>();
+  return std::optional<Message>(Removal{step, static_cast<std::uint32_t>(attempt), Bytes(entry)});
+}
 
 Decoded decode(std::uint8_t kind, BytesView body, crdt::HeardNames& names) {
   switch (kind) {
@@ -50,6 +78,8 @@ Decoded decode(std::uint8_t kind, BytesView body, crdt::HeardNames& names) {
       if (!addresses) return addresses.error();
       return std::optional<Message>(std::move(*addresses));
     }
+    case kRemoval:
+      return decode_removal(body);
     default:
       return std::optional<Message>();
   }
@@ -85,6 +115,9 @@ Bytes encode(const Message& message) {
   }
   if (const auto* addresses = std::get_if<Addresses>(&message)) {
     return framed(kAddresses, addresses_body(*addresses));
+  }
+  if (const auto* removal = std::get_if<Removal>(&message)) {
+    return framed(kRemoval, removal_body(*removal));
   }
   const Plain plain = plain_body(message);
   return framed(plain.packed ? kPacked : kPlain, plain.body);

@@ -76,7 +76,7 @@ std::optional<Instant> OfferSender::wake_at(Instant now) const {
 }
 
 bool OfferSender::urgent(const Link& link, const State& state) const {
-  const bool more = state.expedited || link.sender.cut();
+  const bool more = state.expedited || link.sender.cut() || link.sender.told() < expedited_up_to_;
   const bool due = link.sender.scanning() || (link.sender.behind(repository_.head()) && more);
   return due && !state.read_failed && !answers_.sending_missed(link);
 }

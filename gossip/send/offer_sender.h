@@ -4,7 +4,9 @@
 // Config::offer_after, because the peer usually gets those rows from their source.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
+#include <cstdint>
 #include <optional>
 #include <set>
 
@@ -41,6 +43,8 @@ class OfferSender {
   // Makes the next offer go out without the usual delay.
   void expedite(const Link& link) { states_[link.id].expedited = true; }
   void expedite_if_behind(const Link& link);
+  // The same on every link, until that peer has been told the log up to row `seq`.
+  void expedite_up_to(std::uint64_t seq) { expedited_up_to_ = std::max(expedited_up_to_, seq); }
   void cancel_timer(const Link& link) { states_[link.id].offer_at.reset(); }
   // `previous` is link.their_links before the last Linked message. If two peers have lost the link
   // between them, pushes may be lost too, so delayed offers to both become due.
@@ -78,6 +82,7 @@ class OfferSender {
   crdt::Rng& rng_;
   Output& output_;
   PerLink<State> states_;
+  std::uint64_t expedited_up_to_ = 0;
 };
 
 }  // namespace gossip

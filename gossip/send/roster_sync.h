@@ -58,6 +58,7 @@ class RosterSync {
   void update_own_entry(crdt::Instant now, bool activate);
 
   [[nodiscard]] const Roster& roster() const { return roster_; }
+  [[nodiscard]] bool self_removed() const { return roster_.removed(self_.key); }
   // Returns nullptr if this node has no entry.
   [[nodiscard]] const Standing* own_status() const { return roster_.find(self_.key); }
 

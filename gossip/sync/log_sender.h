@@ -11,6 +11,7 @@
 //          cursor; a push moves it only from n to n + 1".
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <deque>
 #include <optional>
@@ -63,15 +64,11 @@ class LogSender {
   // Whether the peer was sent row `seq` and has not said that it is durable.
   [[nodiscard]] bool awaits(std::uint64_t seq) const { return unacked_.contains(seq); }
 
-  // Whether the peer has said that all it was told up to row `seq`, and that row, are durable.
-  [[nodiscard]] bool holds(std::uint64_t seq) const {
-    return (seq <= told_ || pushed_.contains(seq)) && !awaits(seq);
+  // The peer has confirmed that everything up to this row is durable there.
+  [[nodiscard]] std::uint64_t confirmed() const {
+    return unacked_.empty() ? told_ : std::min(told_, *unacked_.begin() - 1);
   }
-
-  // Whether all rows up to `seq` were told, and the pushes among them are durable there.
-  [[nodiscard]] bool settled(std::uint64_t seq) const {
-    return told_ >= seq && (unacked_.empty() || *unacked_.begin() > seq);
-  }
+  [[nodiscard]] bool settled(std::uint64_t seq) const { return confirmed() >= seq; }
 
   // Whether an offer should be made: at once while scanning, and late when live.
   [[nodiscard]] bool behind(std::uint64_t head) const { return has_room() && offered() < head; }

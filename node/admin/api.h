@@ -31,6 +31,7 @@
 namespace node {
 
 class AdminStreams;
+class PendingRemoval;
 struct AdminRequest;
 struct AdminRoute;
 
@@ -44,8 +45,7 @@ struct AdminContext {
   std::function<Status()> status;
   std::optional<crdt::WallTime> slack_now;  // What Slack's stamps say it is, where any came lately.
   std::string_view unfit;  // Why nothing may be changed through this peer; empty where it may.
-  // Stores a change, has it pushed to the peers, and says which row of the log it became; of what
-  // was there already, the last row: whoever holds that has it, too.
+  // Stores and pushes a change, and returns its log row. For a duplicate, returns the last row.
   std::function<crdt::Result<std::uint64_t>(crdt::Change)> apply;
   // Answers with `body`, and under "wait" who holds row `seq`, once `concern` is met or its time is
   // over.
@@ -57,6 +57,7 @@ struct AdminContext {
   std::function<void(const AdminRoute&, std::vector<std::string_view> parts, const slack::Caller&)>
       serve_feature;
   AdminStreams& streams;
+  PendingRemoval& removal;
   // Sends the reply once the linked peers have row `seq`, or after the reply hold.
   std::function<void(std::uint64_t seq, HttpReply)> hold_reply;
   std::function<std::string()> draw_secret;

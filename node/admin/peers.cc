@@ -8,6 +8,7 @@
 #include "gossip/roster/letters.h"
 #include "gossip/roster/token.h"
 #include "node/admin/audit.h"
+#include "node/admin/removal.h"
 #include "slack/text/calendar.h"
 
 namespace node {
@@ -213,6 +214,26 @@ void serve_peers_entry(AdminContext& context, const AdminRequest& request) {
   answer(context, request,
          {{"state", standing ? gossip::name_of(standing->member.state) : "unknown"},
           {"counts", standing && standing->member == entry->member}});
+}
+
+void serve_peers_remove(AdminContext& context, const AdminRequest& request) {
+  if (refused_or_unfit(context, request)) return;
+  const gossip::Roster& roster = context.peer->roster();
+  const auto timeout = parse_timeout(request.query, PendingRemoval::kTimeout);
+  if (!timeout) return refuse(context, request, 400, timeout.error().message);
+  const auto record = gossip::to_record(crdt::from_hex(text_in(request.body, "entry")));
+  if (!record) return refuse(context, request, 400, record.error().message);
+  if (const auto fault = roster.judge(*record)) return refuse(context, request, 400, *fault);
+  const gossip::Member member = gossip::read_entry(roster.cluster(), *record).value().member;
+  if (member.state != RosterState::kRemoved) {
+    return refuse(context, request, 400,
+                  "the entry does not remove a peer; submit it to /peers/entries");
+  }
+  if (roster.removed(member.node_key)) {
+    return answer(context, request, {{"state", "removed"}, {"counts", true}});
+  }
+  context.removal.start(context, request,
+                        {member, *record, roster_audit_event(roster, member), *timeout});
 }
 
 void serve_peers_invite(AdminContext& context, const AdminRequest& request) {

@@ -7,6 +7,8 @@
 //                                 and who let it in, for whoever does not take a peer's word
 //          POST /peers/entries   {"entry": hex} of a gossip::RosterEntry: {state, counts}, of
 //                                which `counts` is false where a later one is known
+//          POST /peers/remove    the same for a removal, which takes effect only after the peer has
+//                                handed over its data; 409 if it did not, 503 if that is unknown
 //          POST /peers/invite    {"permit": hex} of a gossip::Permit: {key, sponsors}; 409 where
 //                                its letter is somebody's
 //          POST /peers/withdraw  {"withdrawal": hex} of a gossip::Withdrawal's record: {used_by}
@@ -19,6 +21,7 @@ namespace node {
 void serve_peers(AdminContext& context, const AdminRequest& request);
 void serve_peer_entries(AdminContext& context, const AdminRequest& request);
 void serve_peers_entry(AdminContext& context, const AdminRequest& request);
+void serve_peers_remove(AdminContext& context, const AdminRequest& request);
 void serve_peers_invite(AdminContext& context, const AdminRequest& request);
 void serve_peers_withdraw(AdminContext& context, const AdminRequest& request);
 

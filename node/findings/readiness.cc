@@ -11,8 +11,9 @@ namespace node {
 namespace {
 
 // The reasons of node/replica/health.cc. Each has a finding of its own.
-constexpr std::array<std::string_view, 8> kExplainedReasons{
-    "starting", "draining", "joining", "removed", "read-only", "catching up", "damaged", "clock"};
+constexpr std::array<std::string_view, 9> kExplainedReasons{"starting",    "draining", "joining",
+                                                            "leaving",     "removed",  "read-only",
+                                                            "catching up", "damaged",  "clock"};
 
 std::string activate_command(const std::string& name) {
   return "`muster peers activate " + name + "`";
@@ -88,6 +89,9 @@ void add_own_progress(const nlohmann::json& status, Findings& findings) {
   const std::string reason = fields::text_at(status, "not_ready");
   if (reason == "starting") {
     findings.push_back({"starting", "This peer has just started and is fetching missed changes",
+                        "Check again in a few seconds", false});
+  } else if (reason == "leaving") {
+    findings.push_back({"leaving", "This peer is handing over its data for `muster peers remove`",
                         "Check again in a few seconds", false});
   } else if (!reason.empty() && std::ranges::count(kExplainedReasons, reason) == 0) {
     findings.push_back({"not-ready", "This peer fails /readyz with the reason \"" + reason + "\"",

@@ -63,12 +63,17 @@ void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
         routes_.dispatch(route.feature_route, http, std::move(parts), caller);
       },
       streams_,
+      removal_,
       [this](std::uint64_t seq, HttpReply reply) { held_.send_after(seq - 1, std::move(reply)); },
       [this] { return core_.draw_secret(); },
       [this] { return cluster_view(core_); }};
   if (serve_admin(context, http)) return;
   ++core_.counters.admin_refused;
   core_.note(Level::kWarning, http.uuid, "refused an admin request without a valid token");
+}
+
+void AdminEndpoint::tick(const crdt::Now& now) {
+  if (core_.peer) removal_.tick(now, *core_.peer);
 }
 
 void AdminEndpoint::release(crdt::Instant now) {
@@ -89,11 +94,13 @@ void AdminEndpoint::release(crdt::Instant now) {
 void AdminEndpoint::cancel(ExchangeId exchange) {
   std::erase_if(pending_, [&](const Pending& pending) { return pending.exchange == exchange; });
   streams_.cancel(exchange);
+  removal_.cancel(exchange);
 }
 
 std::optional<crdt::Instant> AdminEndpoint::wake_at() const {
   std::optional<crdt::Instant> at = streams_.wake_at(core_.now.steady);
   for (const Pending& pending : pending_) keep_earliest(at, pending.until);
+  if (core_.peer) keep_earliest(at, removal_.wake_at(core_.now.steady, *core_.peer));
   return at;
 }
 

@@ -7,6 +7,7 @@
 #include <optional>
 #include <vector>
 
+#include "node/admin/removal.h"
 #include "node/admin/streams.h"
 #include "node/replica/core.h"
 #include "node/replica/feature_routes.h"
@@ -20,12 +21,14 @@ class AdminEndpoint {
 
   void serve(const crdt::Now& now, const HttpRequest& http, std::function<Status()> status);
   void cancel(ExchangeId exchange);
+  // Advances the removal of a peer. Call in every batch, before gossip ends it.
+  void tick(const crdt::Now& now);
   // Sends the replies whose write concern is met or has timed out, and what is new for streams.
   // Call at the end of every batch, after all writes.
   void release(crdt::Instant now);
 
   [[nodiscard]] AdminStreams& streams() { return streams_; }
-  [[nodiscard]] bool idle() const { return pending_.empty(); }
+  [[nodiscard]] bool idle() const { return pending_.empty() && removal_.idle(); }
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const;
 
  private:
@@ -45,6 +48,7 @@ class AdminEndpoint {
   std::vector<AdminRoute> more_routes_;
   std::vector<Pending> pending_;
   AdminStreams streams_{core_.repository, core_.config, core_.effects};
+  PendingRemoval removal_{core_.repository, core_.effects};
 };
 
 }  // namespace node

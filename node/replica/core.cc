@@ -94,6 +94,7 @@ std::string_view ReplicaCore::why_unfit() const {
     return "this peer was removed from its cluster, so changes would not be replicated; use "
            "another peer";
   }
+  if (leaving()) return "this peer is being removed from its cluster; use another peer";
   return {};
 }
 

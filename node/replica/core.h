@@ -28,6 +28,7 @@ struct ReplicaCore {
   [[nodiscard]] crdt::Result<crdt::Repository::Outcome> commit(const crdt::Change& change);
 
   [[nodiscard]] bool read_only() const { return !peer; }
+  [[nodiscard]] bool leaving() const { return peer && peer->leaving(); }
   // Returns nothing if this node is not in the roster.
   [[nodiscard]] std::optional<gossip::RosterState> member_state() const;
   // This node's task-number suffix.

@@ -122,7 +122,8 @@ crdt::Result<crdt::Edit> FeatureHost::edit(const std::string& key,
 }
 
 bool FeatureHost::commit(const crdt::Change& change) {
-  if (core_.read_only()) return false;
+  // A call that was in flight during a removal must not report its result as stored.
+  if (core_.read_only() || core_.member_state() == gossip::RosterState::kRemoved) return false;
   const auto outcome = core_.commit(change);
   return outcome && (outcome->applied == crdt::Applied::kApplied ||
                      outcome->applied == crdt::Applied::kDuplicate);

@@ -35,6 +35,7 @@ std::string_view Health::why_not_ready(const crdt::Now& now) {
   if (const auto state = core_.member_state(); state && *state != gossip::RosterState::kActive) {
     return gossip::name_of(*state);
   }
+  if (core_.leaving()) return "leaving";
   if (core_.read_only()) return "read-only";
   if (!core_.repository.catching_up().empty()) return "catching up";
   // Other peers can serve the corrupt channels. A peer without links keeps serving the rest.

@@ -127,6 +127,7 @@ class Replica::Impl {
     reporter_.tick(now.steady);
     calls_.watch_takeovers(now.steady);
     router_.retry_deferred(now);
+    admin_.tick(now);
     for (const auto& host : features_) keep_earliest(wake_at, host->calls().flush());
     if (core_.peer) {
       if (core_.why_unfit().empty()) {

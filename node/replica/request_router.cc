@@ -25,6 +25,9 @@ constexpr const char* kCatchingUpText =
 constexpr const char* kRemovedText =
     "This peer was removed from its cluster, so nothing was changed. Please tell your Muster "
     "operator, and try again: the next attempt may reach another peer.";
+constexpr const char* kLeavingText =
+    "This peer is being removed from its cluster, so nothing was changed. Please try again: the "
+    "next attempt may reach another peer.";
 constexpr const char* kJoiningText =
     "This peer is joining its cluster and does not hold all of it yet, so nothing was changed. "
     "Please try again: the next attempt may reach another peer.";
@@ -111,6 +114,8 @@ const crdt::Document* RequestRouter::admit(const Delivery& delivery, const std::
   const auto state = core_.member_state();
   if (state == gossip::RosterState::kRemoved) {
     decline(delivery, kRemovedText);
+  } else if (core_.leaving()) {
+    decline(delivery, kLeavingText);
   } else if (state == gossip::RosterState::kJoining) {
     decline(delivery, kJoiningText);
   } else if (!core_.repository.catching_up().empty()) {

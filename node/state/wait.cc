@@ -22,6 +22,13 @@ std::optional<std::chrono::milliseconds> duration_in(std::string_view text) {
 
 }  // namespace
 
+crdt::Result<std::chrono::milliseconds> parse_timeout(const slack::Form& query,
+                                                      std::chrono::milliseconds otherwise) {
+  if (query.at("timeout").empty()) return otherwise;
+  if (const auto time = duration_in(query.at("timeout"))) return *time;
+  return crdt::Error("timeout must be a duration such as 500ms or 2s, up to 60s");
+}
+
 crdt::Result<WriteConcern> parse_write_concern(const slack::Form& query, std::size_t cluster) {
   WriteConcern concern;
   if (const std::string_view wait = query.at("wait"); !wait.empty()) {
@@ -35,11 +42,9 @@ crdt::Result<WriteConcern> parse_write_concern(const slack::Form& query, std::si
     }
     concern.peers = count;
   }
-  if (const std::string_view timeout = query.at("timeout"); !timeout.empty()) {
-    const auto time = duration_in(timeout);
-    if (!time) return crdt::Error("timeout must be a duration such as 500ms or 2s, up to 60s");
-    concern.timeout = *time;
-  }
+  const auto timeout = parse_timeout(query, concern.timeout);
+  if (!timeout) return timeout.error();
+  concern.timeout = *timeout;
   return concern;
 }
 

@@ -28,6 +28,10 @@ struct WriteConcern {
   std::chrono::milliseconds timeout = kTimeout;
 };
 
+// Reads the query parameter "timeout".
+[[nodiscard]] crdt::Result<std::chrono::milliseconds> parse_timeout(
+    const slack::Form& query, std::chrono::milliseconds otherwise);
+
 // `cluster` counts all peers, this one among them: more can never hold a change.
 [[nodiscard]] crdt::Result<WriteConcern> parse_write_concern(const slack::Form& query,
                                                              std::size_t cluster);

@@ -22,6 +22,7 @@ constexpr std::pair<std::string_view, std::string_view> kAuditedRoutes[] = {
     {"POST /import", "data.import"},
     {"POST /peers/entries", "peer."},
     {"POST /peers/invite", "peer.invite"},
+    {"POST /peers/remove", "peer."},
     {"POST /peers/withdraw", "peer.withdraw"},
     {"POST /replay/", "model.replay"}};
 

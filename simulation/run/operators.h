@@ -115,11 +115,10 @@ class Operators {
   void empty(NodeIndex machine);
   void set_up(std::size_t order, const gossip::Token& token, const gossip::JoinAnswer& answer);
 
-  [[nodiscard]] bool emptied(NodeIndex machine) const;
   [[nodiscard]] bool stands_at(NodeIndex machine, const gossip::PublicKey& node) const;
   void change(std::size_t order, gossip::RosterState state);
-  void sign(std::size_t order, NodeIndex peer, const nlohmann::json& row,
-            gossip::RosterState state);
+  void sign(std::size_t order, NodeIndex peer, const nlohmann::json& row, gossip::RosterState state,
+            const char* target);
   void stands(std::size_t order, gossip::RosterState state, const crdt::Bytes& entry);
 
   void grant(std::size_t order);
@@ -163,7 +162,8 @@ class Operators {
   std::set<NodeIndex> forced_out_;
   std::set<NodeIndex> joining_;                     // Somebody types `muster join` there.
   std::map<NodeIndex, gossip::PublicKey> leaving_;  // Whose removal is not confirmed.
-  std::map<NodeIndex, Time> drained_;               // Since when nothing is sent there.
+  std::set<gossip::PublicKey> handing_over_;        // Those of them that are removed without force.
+  std::set<NodeIndex> drained_;                     // No requests are sent there.
   std::map<NodeIndex, std::uint64_t> versions_;     // Of the latest entry signed about its node.
   std::size_t open_ = 0;
   std::uint64_t asked_ = 0;

@@ -4,7 +4,6 @@
 #include "gossip/roster/entry.h"
 #include "simulation/cluster/store_view.h"
 #include "simulation/run/operators.h"
-#include "slack/fake/workspace.h"
 
 namespace simulation {
 
@@ -24,22 +23,12 @@ gossip::Member member_in(const json& row, RosterState state) {
 }
 
 constexpr Duration kHeardWithin = 2s;  // Where nothing is in the way.
-constexpr Duration kAnsweredWithin = slack::fake::kAnswerMax + 1s;
 constexpr const char* kNotANeighbor = "the peer that is asked has no link to it";
-
-// The asked peer has all that the log of `row`'s peer holds, as `muster peers remove` wants it.
-bool has_all(const json& row) {
-  return row["link"] == "linked" &&
-         row["covered"].get<std::uint64_t>() >= row["head"].get<std::uint64_t>();
-}
+constexpr const char* kEntriesTarget = "/peers/entries";
+// The timeout is below that of ask().
+constexpr const char* kRemoveTarget = "/peers/remove?timeout=4s";
 
 }  // namespace
-
-// Whatever was on its way there when it was drained is answered.
-bool Operators::emptied(NodeIndex machine) const {
-  const auto since = drained_.find(machine);
-  return since != drained_.end() && scheduler_.now() - since->second > kAnsweredWithin;
-}
 
 // Not where it was let in and knows nothing yet, nor where another one has taken its place and the
 // peer that was asked has not heard of that.
@@ -69,14 +58,18 @@ void Operators::change(std::size_t order, RosterState state) {
         continue;
       }
       // Who was let in and never heard of it has nothing to drain. If it serves, it is drained.
-      const bool waits = drains_first && stands_at(machine, member_in(row, state).node_key);
-      if (waits && !drained_.contains(machine)) {
-        return sign(order, peer, row, RosterState::kDraining);
+      const gossip::PublicKey key = member_in(row, state).node_key;
+      const bool serves = stands_at(machine, key);
+      if (drains_first && serves && !drained_.contains(machine)) {
+        return sign(order, peer, row, RosterState::kDraining, kEntriesTarget);
       }
-      if (waits && !emptied(machine)) return again(order, "it may still answer requests");
-      if (waits && row["link"] == "relayed") return again(order, kNotANeighbor);
-      if (waits && !has_all(row)) return again(order, "it has changes of its own");
-      return sign(order, peer, row, state);
+      if (!drains_first || !(serves || handing_over_.contains(key))) {
+        return sign(order, peer, row, state, kEntriesTarget);
+      }
+      if (row["link"] == "relayed") return again(order, kNotANeighbor);
+      if (row["link"] != "linked") return again(order, "it is unreachable");
+      handing_over_.insert(key);
+      return sign(order, peer, row, state, kRemoveTarget);
     }
     // Removed by then, or not heard of yet.
     if (cluster_.belongs(machine) || !gone) return again(order, "nobody is called so");
@@ -86,7 +79,8 @@ void Operators::change(std::size_t order, RosterState state) {
   });
 }
 
-void Operators::sign(std::size_t order, NodeIndex peer, const json& row, RosterState state) {
+void Operators::sign(std::size_t order, NodeIndex peer, const json& row, RosterState state,
+                     const char* target) {
   const NodeIndex machine = machine_of(order);
   const gossip::Member member = member_in(row, state);
   const crdt::Record entry = to_record(kClusterName, sign_as_operator(kClusterName, member, seed_));
@@ -95,7 +89,7 @@ void Operators::sign(std::size_t order, NodeIndex peer, const json& row, RosterS
   const bool stands_there = stands_at(machine, member.node_key);
   if (state == RosterState::kDraining && stands_there) {
     cluster_.set_place(machine, Place::kDrains);
-    drained_.try_emplace(machine, scheduler_.now());
+    drained_.insert(machine);
   }
   if (state == RosterState::kActive) drained_.erase(machine);
   if (stands_there) versions_[machine] = std::max(versions_[machine], member.version);
@@ -105,9 +99,9 @@ void Operators::sign(std::size_t order, NodeIndex peer, const json& row, RosterS
     leaving_.insert_or_assign(machine, member.node_key);
     gatekeeper_.removed(machine, member.node_key, entry.key);
   }
-  ask(peer, {"POST", "/peers/entries", {{"entry", crdt::to_hex(entry.value)}}},
+  ask(peer, {"POST", target, {{"entry", crdt::to_hex(entry.value)}}},
       [this, order, machine, member, key = entry.key](const Answer& answer) {
-        if (answer.status != 200) return again(order, "not taken");
+        if (answer.status != 200) return again(order, "not taken: " + answer.trouble());
         if (answer.body.value("state", "") != gossip::name_of(member.state)) {
           return again(order, "a later entry counts");
         }
@@ -116,6 +110,7 @@ void Operators::sign(std::size_t order, NodeIndex peer, const json& row, RosterS
         if (drains && stands_at(machine, member.node_key)) {
           watch_drained(machine, key, member.version);
         }
+        if (member.state == RosterState::kRemoved) handing_over_.erase(member.node_key);
         stands(order, member.state, key);
       });
 }

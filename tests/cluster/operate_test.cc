@@ -93,13 +93,9 @@ struct Operate : testing::Test {
     ASSERT_NO_FATAL_FAILURE(wait_until_served_by(place));
   }
 
-  // The last of them, until they agree to it.
   void remove(const std::string& name) {
-    Ran removed;
-    EXPECT_TRUE(RosterCluster::eventually([&] {
-      removed = cluster.operate({"peers", "remove", name});
-      return removed.code == 0;
-    })) << removed.output;
+    const Ran removed = cluster.operate({"peers", "remove", name});
+    EXPECT_EQ(removed.code, 0) << removed.output;
   }
 
   void drain_and_remove_b() {

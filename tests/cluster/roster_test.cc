@@ -47,12 +47,8 @@ TEST(RosterCluster, PeersJoinByTokenDrainAndAreRemovedWhileItRuns) {
   EXPECT_TRUE(cluster.eventually(
       [&] { return cluster.say("a", "list all").find("while it drains") != std::string::npos; }));
 
-  // How far a remembers d's log comes with d's next acknowledgement.
-  Ran removed;
-  EXPECT_TRUE(cluster.eventually([&] {
-    removed = cluster.operate({"peers", "remove", "d"});
-    return removed.code == 0;
-  })) << removed.output;
+  const Ran removed = cluster.operate({"peers", "remove", "d"});
+  EXPECT_EQ(removed.code, 0) << removed.output;
   for (const char* name : {"a", "b", "c"}) {
     EXPECT_TRUE(cluster.eventually([&] { return cluster.linked(name) == 2; })) << name;
   }

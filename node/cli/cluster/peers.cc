@@ -8,6 +8,7 @@
 #include <string>
 
 #include "gossip/roster/entry.h"
+#include "node/admin/removal.h"
 #include "node/cli/cluster/member_proof.h"
 #include "node/cli/cluster/operator_key.h"
 #include "node/cli/common/admin_client.h"
@@ -134,60 +135,30 @@ crdt::Result<gossip::Member> member_of(const Json& peer, const std::string& clus
   return member;
 }
 
-// What may be lost with a peer whose last changes the asked one may not have; empty where nothing.
-std::string may_be_lost(const Json& peer) {
-  const std::string name = peer.value("name", "");
-  const auto covered = peer["covered"].is_number() ? peer["covered"].get<std::uint64_t>() : 0;
-  const auto head = peer["head"].is_number() ? peer["head"].get<std::uint64_t>() : 0;
-  if (peer["link"] == "linked") {
-    if (covered >= head) return "";
-    return "the last " + plural(head - covered, "change") + " from " + name +
-           " may not have reached this peer yet";
+// The figures of a link are old by the time that they are read, so they never prove that nothing is
+// lost.
+void warn_of_loss(const Json& peer) {
+  const auto number = [&](const char* key) {
+    return peer[key].is_number() ? peer[key].get<std::uint64_t>() : 0;
+  };
+  std::cerr << "With --force, the latest changes of " << said(peer, "name")
+            << " may exist on no other peer";
+  if (number("head") > number("covered")) {
+    std::cerr << "; it had at least "
+              << plural(number("head") - number("covered"), "unreplicated change")
+              << " at the last contact";
   }
-  if (peer["link"] == "relayed") {
-    return name +
-           " is not directly linked to this peer, and its last changes may still be in transit; "
-           "run this command on a peer that is linked to it";
-  }
-  std::string text = name + " is unreachable, and its latest changes may exist on no other peer";
-  if (head > covered) {
-    text += "; it had at least " + plural(head - covered, "unreplicated change") +
-            " at the last contact";
-  }
-  return text;
+  std::cerr << ".\nTo keep them, run muster export on that peer, then muster import on another.\n";
 }
 
-// The same of the peer that is asked: nobody can ask it afterwards.
-std::string may_be_lost_of_asked(const Json& peers, const std::string& name) {
-  std::string text = name +
-                     " is the peer that this command is connected to, so it cannot confirm that "
-                     "the others have its changes";
-  const bool held = std::any_of(peers.begin(), peers.end(), [](const Json& peer) {
-    return peer["link"] == "linked" && peer["lag"] == 0;
-  });
-  if (!held) text += "; no other peer is currently known to have all of its changes";
-  return text;
-}
-
-crdt::Result<void> refuse_loss(const PeersOptions& options, const Json& peers, const Json& peer) {
-  const bool asked = peer.value("self", false);
-  const std::string loss =
-      asked ? may_be_lost_of_asked(peers, peer.value("name", "")) : may_be_lost(peer);
-  if (loss.empty()) return {};
-  if (options.force) {
-    std::cerr << escape_control(loss) << "\n"
-              << "To keep them, run muster export on that peer, then muster import on another.\n";
-    return {};
-  }
-  const bool linked = peer["link"] == "linked";
-  const bool active = linked && peer.value("state", "") == "active";
-  const std::string drain = ". Run muster peers drain " + peer.value("name", "") +
-                            " first, and try again a few seconds later";
-  return crdt::Error(loss +
-                     (asked    ? ". Run this command on another peer, or use --force"
-                      : active ? drain
-                      : linked ? ". Try again in a moment"
-                               : ". Wait until it reconnects, or use --force to accept the loss"));
+// Returns when the leaving peer has handed over its data and stored the entry.
+crdt::Result<Json> remove_safely(AdminClient& client, const Json& body) {
+  const auto answer = client.call("POST", "/peers/remove", body);
+  if (!answer) return answer.error();
+  if (answer->status != 404) return body_in(*answer, client.address());
+  return crdt::Error("the peer at " + client.address() +
+                     " runs an older release, which cannot confirm that no data is lost. Upgrade "
+                     "it first, or drain the leaving peer and use --force");
 }
 
 crdt::Result<void> refuse_letter(const Json& roster, const gossip::Member& member) {
@@ -239,11 +210,11 @@ crdt::Result<Changed> change(const PeersOptions& options, AdminClient& client,
   if (!options.letter.empty()) {
     if (const auto free = refuse_letter(*roster, *member); !free) return free.error();
   }
-  if (removes) {
-    if (const auto kept = refuse_loss(options, peers, *peer); !kept) return kept.error();
-  }
+  if (removes && options.force) warn_of_loss(*peer);
   const auto record = to_record(cluster, sign_as_operator(cluster, *member, key.seed));
-  const auto taken = client.ask("POST", "/peers/entries", {{"entry", crdt::to_hex(record.value)}});
+  const Json body{{"entry", crdt::to_hex(record.value)}};
+  const auto taken = removes && !options.force ? remove_safely(client, body)
+                                               : client.ask("POST", "/peers/entries", body);
   if (!taken) return taken.error();
   const bool others = std::any_of(peers.begin(), peers.end(), [&](const Json& other) {
     return other.value("state", "") == "active" && other.value("key", "") != peer->value("key", "");
@@ -281,7 +252,9 @@ void say(const Changed& changed, const PeersOptions& options) {
     std::cout << name << " now uses the task-number suffix " << member.letter
               << ". Existing tasks keep their numbers.\n";
   } else if (member.state == RosterState::kRemoved) {
-    std::cout << name << " was removed permanently. Its data is kept.\n"
+    std::cout << name << " was removed permanently. "
+              << (options.force ? "The data that it had replicated is kept.\n"
+                                : "All its data is kept.\n")
               << "Peers disconnect from it as they receive the removal.\n";
   } else if (member.state == RosterState::kDraining) {
     std::cout << name << " is draining. Its /readyz returns 503, but it still serves requests.\n"
@@ -298,7 +271,8 @@ void say(const Changed& changed, const PeersOptions& options) {
 int run_change(const PeersOptions& options, const Turn& turn) {
   const auto key = read_operator_key(options.operator_key);
   if (!key) return failed(key.error(), kUnusable);
-  auto client = AdminClient::open(options.peer);
+  auto client =
+      AdminClient::open(options.peer, AdminClient::kAnswerWithin + PendingRemoval::kTimeout);
   if (!client) return failed(client.error(), kUnusable);
   const auto changed = change_for_good(options, *client, *key, turn);
   if (!changed) return failed(changed.error());
@@ -365,7 +339,8 @@ void add_peers(CLI::App& app, Action& action) {
             RosterState::kDraining);
   add_state(*peers, action, "activate", "Return a drained peer to service", RosterState::kActive);
   add_letter(*peers, action);
-  add_state(*peers, action, "remove", "Remove a peer permanently", RosterState::kRemoved);
+  add_state(*peers, action, "remove",
+            "Remove a peer permanently, after it has handed over its data", RosterState::kRemoved);
   peers->footer(example("remove b"));
 }
 

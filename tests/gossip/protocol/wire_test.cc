@@ -84,6 +84,9 @@ class Maker {
                        list<MemberId>([&] { return MemberId{number()}; })};
       case 17:
         return Addresses{list<MemberAddress>([&] { return MemberAddress{{}, key()}; })};
+      case 18:
+        return Removal{static_cast<Removal::Step>(below(5)), static_cast<std::uint32_t>(number()),
+                       bytes(300)};
       default:
         return swim();
     }

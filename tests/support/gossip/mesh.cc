@@ -104,6 +104,10 @@ void Mesh::run(Node& node, Body body) {
   if (node.repository->wants_new_run()) restart(node.index);
 }
 
+void Mesh::act(std::size_t index, const std::function<void(gossip::Peer&)>& event) {
+  run(*nodes_[index], [&] { event(*nodes_[index]->peer); });
+}
+
 void Mesh::perform(Node& node, gossip::Output output) {
   for (gossip::Send& send : output.sends) {
     if (joining_ == send.link) to_joiner_ += send.bytes;

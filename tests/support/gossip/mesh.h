@@ -44,6 +44,9 @@ class Mesh {
   // An operator hands `node` an entry.
   crdt::Result<void> submit(std::size_t node, const crdt::Record& entry);
 
+  // Runs `event` as one batch of `node`.
+  void act(std::size_t node, const std::function<void(gossip::Peer&)>& event);
+
   std::size_t size() const { return nodes_.size(); }
 
   // One event at `node`: writes `value` to `path` of document `key`. Returns its log row.

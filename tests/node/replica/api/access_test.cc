@@ -34,6 +34,7 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"GET /peers/", "ro"},
     {"POST /peers/entries", "o"},
     {"POST /peers/invite", "o"},
+    {"POST /peers/remove", "o"},
     {"POST /peers/withdraw", "o"},
     {"GET /status", "ro"},
     {"GET /watch", "ro"},
