@@ -144,7 +144,7 @@ list(FILTER codec_sources INCLUDE REGEX "/(canvas|convert|decode[a-z_]*|encode|t
 muster_library(picture_codec "${codec_sources}" crdt)
 target_link_libraries(picture_codec PRIVATE PkgConfig::CODECS)
 
-muster_embed(demo_files node/cli/demo/browser)
+muster_embed(demo_files node/demo/browser)
 set(completion ${CMAKE_SOURCE_DIR}/node/cli/program)
 muster_embed(completion_scripts node/cli/program bash=${completion}/bash.sh
              zsh=${completion}/muster.zsh fish=${completion}/muster.fish)

@@ -10,7 +10,7 @@
 #include "node/bench/load/workload.h"
 #include "node/bench/replication.h"
 #include "node/bench/requests.h"
-#include "node/cli/program/bench_launcher.h"
+#include "node/cli/program/launcher.h"
 #include "node/cli/program/program.h"
 
 extern "C" {

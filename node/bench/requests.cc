@@ -14,7 +14,7 @@
 #include "node/bench/load/scratch.h"
 #include "node/bench/load/system.h"
 #include "node/bench/raw_store.h"
-#include "node/cli/harness/demo_cluster.h"
+#include "node/demo/harness/demo_cluster.h"
 #include "node/os/named_file.h"
 #include "slack/inbound/request.h"
 

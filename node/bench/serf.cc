@@ -13,7 +13,7 @@
 #include "node/bench/load/system.h"
 #include "node/bench/private_network.h"
 #include "node/bench/serf_agent.h"
-#include "node/cli/harness/loopback_port.h"
+#include "node/demo/harness/loopback_port.h"
 #include "node/os/clock.h"
 
 namespace node::bench {

@@ -11,7 +11,7 @@
 #include <string>
 #include <thread>
 
-#include "node/cli/demo/slack.h"
+#include "node/demo/prompt/slack.h"
 #include "tests/bench/stopwatch.h"
 #include "tests/support/deployment.h"
 

@@ -4,7 +4,7 @@
 // each query is timed over HTTP, with a change before each request.
 #include "node/bench/load/latency.h"
 #include "node/bench/load/system.h"
-#include "node/cli/demo/slack.h"
+#include "node/demo/prompt/slack.h"
 #include "node/os/clock.h"
 #include "tests/bench/arguments.h"
 #include "tests/bench/stopwatch.h"

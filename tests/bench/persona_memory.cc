@@ -12,7 +12,7 @@
 #include <set>
 
 #include "node/bench/load/system.h"
-#include "node/cli/harness/persona_admin.h"
+#include "node/demo/harness/persona_admin.h"
 #include "slack/persona/input/fields.h"
 #include "slack/text/form.h"
 #include "tests/bench/arguments.h"

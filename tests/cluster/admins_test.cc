@@ -6,8 +6,8 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "node/cli/demo/people.h"
-#include "node/cli/harness/loopback_port.h"
+#include "node/demo/harness/loopback_port.h"
+#include "node/demo/prompt/people.h"
 #include "tests/cluster/cluster.h"
 #include "tests/support/places.h"
 

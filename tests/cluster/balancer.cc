@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "crdt/base/check.h"
-#include "node/cli/harness/loopback_port.h"
+#include "node/demo/harness/loopback_port.h"
 #include "node/net/http_client.h"
 #include "node/os/text_file.h"
 #include "tests/support/places.h"

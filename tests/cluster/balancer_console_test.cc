@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "node/cli/harness/loopback_port.h"
+#include "node/demo/harness/loopback_port.h"
 #include "node/os/text_file.h"
 #include "slack/text/ascii.h"
 #include "tests/cluster/balancer.h"

@@ -7,8 +7,8 @@
 #include <thread>
 
 #include "node/cli/common/blocks_text.h"
-#include "node/cli/demo/people.h"
-#include "node/cli/demo/slack.h"
+#include "node/demo/prompt/people.h"
+#include "node/demo/prompt/slack.h"
 #include "node/os/clock.h"
 #include "node/os/text_file.h"
 

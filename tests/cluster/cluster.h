@@ -1,6 +1,6 @@
 // Cluster: three real peers in a temporary folder, for tests that send them commands.
 //
-// Shape    node/cli/harness/demo_cluster.h with the few sentences that tests need most. Waiting is
+// Shape    node/demo/harness/demo_cluster.h with the few sentences that tests need most. Waiting is
 //          always for an event (equal state hashes), with a deadline that only a hang reaches.
 // Thread   one; sign() from any.
 #pragma once
@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "node/cli/common/slack_request.h"
-#include "node/cli/harness/demo_cluster.h"
+#include "node/demo/harness/demo_cluster.h"
 #include "tests/support/process.h"
 
 namespace tests {

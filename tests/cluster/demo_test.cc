@@ -9,7 +9,7 @@
 #include <iterator>
 #include <string>
 
-#include "node/cli/demo/people.h"
+#include "node/demo/prompt/people.h"
 #include "node/net/http_client.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"

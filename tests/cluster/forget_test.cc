@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
-#include "node/cli/demo/people.h"
+#include "node/demo/prompt/people.h"
 #include "tests/cluster/cluster.h"
 #include "tests/support/places.h"
 

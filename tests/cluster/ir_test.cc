@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "node/cli/harness/loopback_port.h"
+#include "node/demo/harness/loopback_port.h"
 #include "node/os/text_file.h"
 #include "tests/cluster/cluster.h"
 

@@ -11,7 +11,7 @@
 #include "gossip/roster/join.h"
 #include "node/cli/cluster/operator_key.h"
 #include "node/cli/common/admin_client.h"
-#include "node/cli/harness/loopback_port.h"
+#include "node/demo/harness/loopback_port.h"
 #include "node/net/host_port.h"
 #include "node/net/http_client.h"
 #include "node/os/clock.h"

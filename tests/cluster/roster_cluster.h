@@ -16,7 +16,7 @@
 
 #include "crdt/base/result.h"
 #include "gossip/roster/token.h"
-#include "node/cli/harness/peer_status.h"
+#include "node/demo/harness/peer_status.h"
 #include "tests/support/process.h"
 
 namespace tests {

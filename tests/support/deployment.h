@@ -20,9 +20,9 @@
 
 #include "node/cli/common/admin_client.h"
 #include "node/cli/common/slack_request.h"
-#include "node/cli/demo/slack.h"
-#include "node/cli/harness/loopback_port.h"
-#include "node/cli/harness/serve_process.h"
+#include "node/demo/harness/loopback_port.h"
+#include "node/demo/harness/serve_process.h"
+#include "node/demo/prompt/slack.h"
 #include "node/os/text_file.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"

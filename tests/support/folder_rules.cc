@@ -33,9 +33,9 @@ const std::vector<std::string_view> kFolderOrder = {
     "node/web", "node/replica", "node/engine", "node/os", "node/process", "node/disk", "node/net",
     "node/s3", "node/picture", "node/telemetry", "node/socket", "node/config", "node/backup",
     "node/backup/s3", "node/server", "node/cli/common", "node/cli/diagnose", "node/cli/cluster",
-    "node/cli/data", "node/cli/app", "node/cli/setup", "node/cli/bootstrap", "node/cli/audit",
-    "node/cli/program", "node/cli/models", "node/cli/incident", "node/cli/harness",
-    "node/cli/demo", "node/cli/demo/browser", "node", "node/bench/load", "node/bench",
+    "node/cli/data", "node/cli/app", "node/cli/setup", "node/cli/bootstrap", "node/cli/program",
+    "node", "node/demo/harness", "node/demo/prompt", "node/demo/browser", "node/demo",
+    "node/bench/load", "node/bench",
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
     "simulation/check", "simulation/audit", "simulation/incident", "simulation/run",
@@ -74,8 +74,6 @@ bool is_pure(std::string_view path) {
 
 bool may_include(std::string_view path, std::string_view header) {
   if (path.starts_with("tests/")) return true;
-  // The demo command assembles the prompt and the page, which share the rest of its folder.
-  if (path == "node/cli/demo/demo.cc" && header.starts_with("node/cli/demo/browser/")) return true;
   // Repository assembles its components, and nothing else may use them.
   if (header.starts_with("crdt/repository/components/") &&
       !path.starts_with("crdt/repository/components/")) {
@@ -85,7 +83,7 @@ bool may_include(std::string_view path, std::string_view header) {
   const bool between_features = !feature_of(path).empty() && !feature_of(header).empty();
   if (between_features && feature_of(path) != feature_of(header)) return false;
   if (path.starts_with("node/") && header.starts_with("slack/fake/")) {
-    return path.starts_with("node/cli/");
+    return path.starts_with("node/demo/");
   }
   // The simulator replaces the node's I/O. Only its disks may use the real store, and only its
   // program may start processes.

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "node/cli/demo/slack.h"
+#include "node/demo/prompt/slack.h"
 #include "tests/support/deployment.h"
 #include "tests/upgrade/release.h"
 

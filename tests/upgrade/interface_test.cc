@@ -6,7 +6,7 @@
 #include <set>
 #include <sstream>
 
-#include "node/cli/demo/slack.h"
+#include "node/demo/prompt/slack.h"
 #include "tests/support/deployment.h"
 #include "tests/upgrade/release.h"
 

@@ -5,7 +5,7 @@
 #include <iostream>
 #include <thread>
 
-#include "node/cli/harness/event_sender.h"
+#include "node/demo/harness/event_sender.h"
 #include "node/net/host_port.h"
 #include "node/os/clock.h"
 #include "tests/cluster/persona/driver.h"

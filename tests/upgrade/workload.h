@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <memory>
 
-#include "node/cli/demo/slack.h"
+#include "node/demo/prompt/slack.h"
 #include "tests/support/deployment.h"
 
 namespace tests {

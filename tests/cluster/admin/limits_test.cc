@@ -4,8 +4,8 @@
 
 #include <fstream>
 
-#include "node/cli/harness/demo_cluster.h"
 #include "node/config/local_access.h"
+#include "node/demo/harness/demo_cluster.h"
 #include "tests/node/net/raw_client.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"

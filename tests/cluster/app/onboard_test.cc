@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "node/cli/app/persona_client.h"
-#include "node/cli/harness/loopback_port.h"
+#include "node/demo/harness/loopback_port.h"
 #include "node/os/text_file.h"
 #include "node/picture/encode.h"
 #include "tests/cluster/cluster.h"

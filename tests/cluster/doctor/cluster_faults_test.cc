@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "node/cli/demo/slack.h"
+#include "node/demo/prompt/slack.h"
 #include "node/os/text_file.h"
 #include "tests/cluster/cluster.h"
 #include "tests/cluster/persona/driver.h"

@@ -18,7 +18,7 @@
 #include "crdt/base/bytes.h"
 #include "gossip/crypto/noise_keys.h"
 #include "node/cli/common/admin_client.h"
-#include "node/cli/harness/loopback_port.h"
+#include "node/demo/harness/loopback_port.h"
 #include "node/net/http_client.h"
 #include "node/os/text_file.h"
 #include "tests/support/places.h"

@@ -1,7 +1,7 @@
 // FaultCluster: real `muster serve` processes on this machine, and every fault that it can do them.
 //
 // Shape    each peer has a folder (config.json, identity.key, store/, log, output) and reaches the
-//          others over lanes of node/cli/harness/relay.h. What a fault needs and the machine
+//          others over lanes of node/demo/harness/relay.h. What a fault needs and the machine
 //          lacks is said in one word by lacks(); the fault is then never asked for.
 //          The last peer's store lies on a small tmpfs of its own, where one can be mounted; where
 //          none can, a full disk is a disk reserve that is never free, and takes a restart.
@@ -21,8 +21,8 @@
 #include <vector>
 
 #include "crdt/base/result.h"
-#include "node/cli/harness/peer_status.h"
-#include "node/cli/harness/relay.h"
+#include "node/demo/harness/peer_status.h"
+#include "node/demo/harness/relay.h"
 #include "node/process/child_process.h"
 #include "tests/support/process.h"
 

@@ -6,7 +6,7 @@
 
 #include "node/cli/common/blocks_text.h"
 #include "node/cli/common/slack_request.h"
-#include "node/cli/demo/people.h"
+#include "node/demo/prompt/people.h"
 #include "tests/support/seed.h"
 
 namespace tests {

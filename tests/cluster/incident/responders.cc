@@ -3,7 +3,7 @@
 #include <stdexcept>
 #include <thread>
 
-#include "node/cli/harness/event_sender.h"
+#include "node/demo/harness/event_sender.h"
 #include "node/os/clock.h"
 #include "tests/support/deployment.h"
 

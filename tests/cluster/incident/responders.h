@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "node/cli/demo/slack.h"
-#include "node/cli/harness/relay.h"
+#include "node/demo/harness/relay.h"
+#include "node/demo/prompt/slack.h"
 #include "tests/cluster/cluster.h"
 
 namespace tests {

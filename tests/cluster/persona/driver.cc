@@ -4,8 +4,8 @@
 #include <sstream>
 #include <stdexcept>
 
-#include "node/cli/harness/event_sender.h"
-#include "node/cli/harness/persona_admin.h"
+#include "node/demo/harness/event_sender.h"
+#include "node/demo/harness/persona_admin.h"
 
 namespace tests {
 

@@ -6,8 +6,8 @@
 #include <functional>
 #include <string>
 
-#include "node/cli/demo/slack.h"
-#include "node/cli/harness/sample_photo.h"
+#include "node/demo/harness/sample_photo.h"
+#include "node/demo/prompt/slack.h"
 #include "tests/support/deployment.h"
 
 namespace tests {

@@ -5,7 +5,7 @@
 #include <atomic>
 #include <thread>
 
-#include "node/cli/harness/event_sender.h"
+#include "node/demo/harness/event_sender.h"
 #include "tests/cluster/balancer.h"
 #include "tests/cluster/persona/driver.h"
 #include "tests/support/case_count.h"

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "crdt/base/hash64.h"
-#include "node/cli/harness/sample_photo.h"
+#include "node/demo/harness/sample_photo.h"
 
 namespace tests {
 

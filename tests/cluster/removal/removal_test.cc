@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "node/cli/harness/loopback_port.h"
-#include "node/cli/harness/relay.h"
+#include "node/demo/harness/loopback_port.h"
+#include "node/demo/harness/relay.h"
 #include "node/net/host_port.h"
 #include "tests/cluster/roster_cluster.h"
 

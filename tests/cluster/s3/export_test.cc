@@ -4,7 +4,7 @@
 
 #include <ctime>
 
-#include "node/cli/demo/slack.h"
+#include "node/demo/prompt/slack.h"
 #include "slack/inbound/signature.h"
 #include "tests/cluster/s3/minio.h"
 #include "tests/support/deployment.h"

@@ -4,7 +4,7 @@
 
 #include <filesystem>
 
-#include "node/cli/harness/event_sender.h"
+#include "node/demo/harness/event_sender.h"
 #include "node/os/clock.h"
 #include "tests/cluster/cluster.h"
 #include "tests/cluster/persona/driver.h"

@@ -7,7 +7,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "node/cli/harness/loopback_port.h"
+#include "node/demo/harness/loopback_port.h"
 #include "node/net/tcp.h"
 #include "tests/cluster/roster_cluster.h"
 #include "tests/support/places.h"

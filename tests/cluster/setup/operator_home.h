@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "node/cli/harness/loopback_port.h"
+#include "node/demo/harness/loopback_port.h"
 #include "node/os/text_file.h"
 #include "tests/cluster/roster_cluster.h"
 #include "tests/support/places.h"

@@ -9,8 +9,8 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "node/cli/demo/slack.h"
 #include "node/config/config.h"
+#include "node/demo/prompt/slack.h"
 #include "node/os/clock.h"
 #include "slack/text/form.h"
 #include "tests/cluster/setup/operator_home.h"

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <stdexcept>
 
-#include "node/cli/harness/loopback_port.h"
+#include "node/demo/harness/loopback_port.h"
 #include "node/net/http_client.h"
 #include "node/os/text_file.h"
 #include "slack/fake/core/wire.h"

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "node/cli/harness/consent.h"
+#include "node/demo/harness/consent.h"
 #include "node/process/child_process.h"
 #include "tests/support/process.h"
 

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "node/cli/harness/persona_admin.h"
+#include "node/demo/harness/persona_admin.h"
 #include "slack/app_manifest.h"
 #include "tests/cluster/persona/driver.h"
 #include "tests/cluster/slack/emulator.h"

@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "node/cli/harness/event_sender.h"
+#include "node/demo/harness/event_sender.h"
 #include "slack/features.h"
 #include "slack/text/form.h"
 #include "tests/cluster/persona/driver.h"

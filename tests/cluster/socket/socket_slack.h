@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "node/cli/harness/slack_site.h"
-#include "node/cli/harness/socket_site.h"
+#include "node/demo/harness/slack_site.h"
+#include "node/demo/harness/socket_site.h"
 #include "node/os/clock.h"
 #include "tests/node/net/io_loop.h"
 #include "tests/support/deployment.h"

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "node/cli/common/sse_parser.h"
-#include "node/cli/harness/loopback_port.h"
+#include "node/demo/harness/loopback_port.h"
 #include "node/os/named_file.h"
 #include "tests/cluster/cluster.h"
 #include "tests/support/deployment.h"

@@ -7,7 +7,7 @@
 #include <boost/asio/post.hpp>
 #include <deque>
 
-#include "node/cli/harness/socket_site.h"
+#include "node/demo/harness/socket_site.h"
 #include "node/socket/offer.h"
 #include "tests/node/net/run_until.h"
 

@@ -1,0 +1,132 @@
+#include "node/cli/data/apply.h"
+
+#include <CLI/CLI.hpp>
+#include <filesystem>
+#include <iostream>
+#include <memory>
+
+#include "node/admin/apply_plan.h"
+#include "node/cli/common/admin_client.h"
+#include "node/cli/common/invoking_user.h"
+#include "node/cli/common/wait_options.h"
+#include "node/core/display_text.h"
+#include "node/os/log.h"
+#include "node/os/named_file.h"
+#include "slack/text/form.h"
+#include "slack/text/json_file.h"
+#include "slack/text/json_reader.h"
+
+namespace node::cli {
+namespace {
+
+struct ApplyOptions {
+  AdminOptions admin;
+  WaitOptions wait;
+  std::string file;
+  std::string message;
+  bool dry_run = false;
+  bool prune = false;
+  bool json = false;
+};
+
+crdt::Result<nlohmann::json> read_apply_file(const std::string& path) {
+  const auto text = read_text_input(path);
+  if (!text) return text.error();
+  auto parsed = slack::parse_json_file(*text);
+  if (!parsed) return crdt::Error(path + ": " + parsed.error().message);
+  if (!parsed->is_object()) return crdt::Error(path + ": $: expected an object");
+  if (slack::json_text(*parsed).size() <= kApplyFileBytesMax) return parsed;
+  return crdt::Error(path + " has more than " + std::to_string(kApplyFileBytesMax >> 10) +
+                     " KiB of JSON; split it into several files");
+}
+
+// Without the leading "$.".
+std::string shown_path(const nlohmann::json& path) {
+  return escape_control(path.get<std::string>().substr(2));
+}
+
+void print_plan(const nlohmann::json& plan) {
+  bool builds_model = false;
+  for (const nlohmann::json& change : plan["changes"]) {
+    const std::string path = shown_path(change["path"]);
+    builds_model |= path.starts_with("models.") && change["action"] != "delete";
+    if (change["differences"].empty()) std::cout << "  " << path << ": settles a conflict\n";
+    for (const nlohmann::json& difference : change["differences"]) {
+      for (const auto& [sign, side] : {std::pair("- ", "before"), std::pair("+ ", "after")}) {
+        if (difference[side].is_null()) continue;
+        std::cout << sign << shown_path(difference["path"]) << ": "
+                  << escape_control(difference[side].dump()) << "\n";
+      }
+    }
+  }
+  for (const nlohmann::json& path : plan["kept"]) {
+    std::cout << "  " << shown_path(path) << " is not in the file and stays; --prune deletes it\n";
+  }
+  for (const nlohmann::json& warning : plan["warnings"]) {
+    std::cerr << "Warning: " << escape_control(warning.get<std::string>()) << "\n";
+  }
+  const std::size_t count = plan["changes"].size();
+  if (count == 0) {
+    std::cout << "No changes. The cluster already has everything in the file.\n";
+  } else if (plan["dry_run"] == true) {
+    std::cout << "Dry run: " << plural(count, "change") << " not applied.\n";
+  } else {
+    std::cout << "Applied " << plural(count, "change") << ".\n";
+    if (builds_model) std::cout << "`muster models list` shows the progress of the back-fill.\n";
+  }
+}
+
+int run_apply(const ApplyOptions& options) {
+  auto query = wait_query(options.wait);
+  if (!query) return failed(query.error(), kUnusable);
+  // Before the client takes the rights of the peer's owner.
+  const auto file = read_apply_file(options.file);
+  if (!file) return failed(file.error(), kUnusable);
+  for (const auto& [name, value] : std::initializer_list<std::pair<const char*, std::string>>{
+           {"dry_run", options.dry_run ? "true" : "false"},
+           {"prune", options.prune ? "true" : "false"},
+           {"user", invoking_user()},
+           {"file", std::filesystem::path(options.file).filename().string()},
+           {"message", options.message}}) {
+    *query += '&' + slack::form_encode(name, value);
+  }
+  auto client = AdminClient::open(options.admin, AdminClient::kHeldWithin);
+  if (!client) return failed(client.error(), kUnusable);
+  const auto plan = client->ask("POST", "/apply" + *query, *file);
+  if (!plan) return failed(plan.error(), client->failure());
+  const nlohmann::json& wait = slack::child(*plan, "wait");
+  if (options.json) {
+    std::cout << plan->dump() << "\n";
+  } else {
+    print_plan(*plan);
+    if (!options.dry_run) print_wait(wait, options.wait);
+  }
+  return options.dry_run ? kDone : wait_outcome(wait, options.wait);
+}
+
+}  // namespace
+
+void add_apply(CLI::App& app, Action& action) {
+  const auto options = std::make_shared<ApplyOptions>();
+  CLI::App* command =
+      app.add_subcommand("apply", "Store a file's read models and settings on every peer");
+  command->add_option("file", options->file, "A JSON file, or - for standard input")->required();
+  add_admin_options(*command, options->admin);
+  command->add_flag("--dry-run", options->dry_run, "Show the changes and apply nothing");
+  command->add_flag("--prune", options->prune,
+                    "Delete the models or playbooks that the file's section does not list");
+  command->add_option("--message", options->message, "A note to record, such as a commit id");
+  command->add_flag("--json", options->json, "Print the result as JSON");
+  add_wait_options(*command, options->wait);
+  command->footer(
+      "The file can have the keys models, playbooks, settings and alerts. The smallest one is:\n"
+      R"(  {"models": {"added": {"events": ["task.added"], "aggregate": "count"}}})"
+      "\nIf anything in it is invalid, nothing is applied.\n\n" +
+      std::string(wait_help()) + "\nExample:\n  muster apply muster.json --dry-run");
+  command->callback([options, &action] {
+    require_peer(options->admin);
+    action = [options] { return run_apply(*options); };
+  });
+}
+
+}  // namespace node::cli

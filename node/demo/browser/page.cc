@@ -1,0 +1,142 @@
+#include "node/demo/browser/page.h"
+
+#include <sodium.h>
+
+#include <nlohmann/json.hpp>
+
+#include "crdt/base/bytes.h"
+#include "crdt/base/number_in.h"
+#include "node/demo/browser/state.h"
+#include "node/demo/harness/loopback_port.h"
+#include "node/demo/prompt/people.h"
+#include "node/os/entropy.h"
+#include "slack/feature/picture.h"
+#include "slack/text/json_reader.h"
+
+namespace node::cli {
+namespace {
+
+constexpr std::size_t kPageKeyBytes = 16;
+constexpr int kPageHandlersMax = 256;  // In one call of serve(), so that the prompt gets its turn.
+
+HttpAnswer page_answer(int status, std::string_view type, std::string body) {
+  return {status,
+          {{"content-type", std::string(type)},
+           {"content-security-policy",
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
+            "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"},
+           {"referrer-policy", "same-origin"},  // The URL contains the key.
+           {"x-content-type-options", "nosniff"},
+           {"cache-control", "no-store"}},
+          std::move(body)};
+}
+
+HttpAnswer page_json(const nlohmann::json& body, int status = 200) {
+  return page_answer(status, "application/json", slack::json_text(body));
+}
+
+HttpAnswer page_refusal(int status, const std::string& reason) {
+  return page_json({{"error", reason}}, status);
+}
+
+const EmbeddedFile* find_page_file(std::string_view path) {
+  constexpr std::string_view kConsole = "console/";
+  constexpr std::string_view kOwn = "demo/browser/";
+  if (path.empty()) return find_file(demo_files(), "index.html");
+  if (path.starts_with(kConsole)) return find_file(console_files(), path.substr(kConsole.size()));
+  return path.starts_with(kOwn) ? find_file(demo_files(), path.substr(kOwn.size())) : nullptr;
+}
+
+}  // namespace
+
+DemoPage::DemoPage(const DemoWorld& world)
+    : world_(world),
+      responder_(io_, [this](const HttpRequest& request) { return answer(request); }) {
+  const crdt::Rng::Seed key = seed_from_system();
+  prefix_ = "/" + crdt::to_hex({reinterpret_cast<const char*>(key.data()), kPageKeyBytes}) + "/";
+  responder_.refuse_other_hosts();
+}
+
+crdt::Result<std::string> DemoPage::listen() {
+  const auto address = responder_.listen();
+  if (!address) return address.error();
+  origin_ = "http://" + *address;
+  return {boost::system::in_place_value, origin_ + prefix_};
+}
+
+void DemoPage::serve() {
+  for (int count = 0; count < kPageHandlersMax; ++count) {
+    if (io_.poll_one() == 0) return;
+  }
+}
+
+HttpAnswer DemoPage::answer(const HttpRequest& request) {
+  if (!request.origin.empty() && request.origin != origin_) {
+    return page_refusal(403, "the demo refuses requests from other origins");
+  }
+  std::string_view target = request.target;
+  if (target.size() < prefix_.size() ||
+      sodium_memcmp(target.data(), prefix_.data(), prefix_.size()) != 0) {
+    return page_refusal(403, "open the whole URL that the demo printed, with its final slash");
+  }
+  target.remove_prefix(prefix_.size());
+  if (request.method == "POST") return post(target, request);
+  if (request.method != "GET") return page_refusal(405, "the demo accepts GET and POST");
+  const std::size_t mark = target.find('?');
+  const auto query =
+      slack::Form::parse(mark == std::string_view::npos ? "" : target.substr(mark + 1));
+  if (!query) return page_refusal(400, "the query is malformed");
+  return get(target.substr(0, mark), *query);
+}
+
+HttpAnswer DemoPage::get(std::string_view path, const slack::Form& query) {
+  if (path == "state") return state(query);
+  if (path == "picture") return picture(query);
+  if (path == "open") return open_console(query);
+  const EmbeddedFile* file = find_page_file(path);
+  if (file == nullptr) return page_refusal(404, "the demo has no such file");
+  if (path.empty()) console_.prepare();
+  return page_answer(200, media_type_of(*file), std::string(file->content));
+}
+
+HttpAnswer DemoPage::post(std::string_view action, const HttpRequest& request) {
+  if (!request.csrf) return page_refusal(403, "a POST needs the header X-Muster-CSRF");
+  const auto body = slack::parse_json(request.body);
+  if (!body || !body->is_object()) return page_refusal(400, "the body must be a JSON object");
+  const auto remark = actions_.perform(action, *body);
+  return remark ? page_json({{"remark", *remark}}) : page_refusal(400, remark.error().message);
+}
+
+HttpAnswer DemoPage::state(const slack::Form& query) {
+  const std::string user(query.at("user"));
+  if (!demo_names().contains(user)) return page_refusal(400, "there is no such user");
+  return page_json(
+      {{"slack", demo_slack_state(world_.slack, user, std::string(query.at("channel")))},
+       {"cluster", demo_cluster_state(world_)}});
+}
+
+HttpAnswer DemoPage::picture(const slack::Form& query) {
+  std::string bytes;
+  world_.slack.with([&](DemoSlack::Workspace& workspace) {
+    if (const auto* user = workspace.users().find(query.at("user"))) bytes = user->photo;
+    if (const auto* file = workspace.files().find(query.at("url"))) bytes = file->bytes;
+  });
+  if (slack::fake::image_format(bytes).empty())
+    return page_refusal(404, "there is no such picture");
+  const std::string type(slack::picture_media_type(bytes));
+  return page_answer(200, type, std::move(bytes));
+}
+
+HttpAnswer DemoPage::open_console(const slack::Form& query) {
+  const int peer = crdt::number_in<int>(query.at("peer")).value_or(0);
+  if (peer < 1 || peer > world_.cluster.size()) return page_refusal(400, "there is no such peer");
+  const auto cookie = console_.cookie_for(peer);
+  if (!cookie) return page_refusal(503, cookie.error().message);
+  HttpAnswer redirect = page_answer(302, "text/plain", "");
+  redirect.headers.emplace_back("set-cookie", *cookie);
+  redirect.headers.emplace_back(
+      "location", "http://" + loopback_address(world_.cluster.admin_port(peer)) + "/ui/");
+  return redirect;
+}
+
+}  // namespace node::cli

@@ -1,0 +1,125 @@
+// The guided tour: an incident during a Slack outage and a partition.
+
+import { h } from "../../console/ui/dom.js";
+import { icon } from "../../console/ui/icons.js";
+import { button } from "../../console/ui/widgets.js";
+import { peersAgree } from "./cluster.js";
+import { act, choose, control, reported, state, takePeer, until } from "./store.js";
+
+/** @param {number} peer */
+const incidentAt = (peer) => state().cluster.peers[peer - 1].incident;
+
+/** Undoes what the user has broken, for the steps that need a healthy cluster. */
+async function repairCluster() {
+  await control("heal");
+  for (const peer of state().cluster.peers) if (!peer.up) await control(`start ${peer.number}`);
+}
+
+/** @type {{title: string, text: string, action: string, run: () => Promise<unknown>}[]} */
+const STEPS = [
+  {
+    title: "Work in Slack",
+    text: "Three real peers run Muster, with no leader. Any of them answers a command, and the " +
+      "channel gets a pinned board.",
+    action: "Send a command",
+    async run() {
+      await repairCluster();
+      await control("slack up");
+      await choose({ channel: "", tab: "messages", pane: "slack" });
+      await act("type", { text: "/ir add Renew the TLS certificate @bob" });
+      await until("the board", () => state().slack.messages.some((each) => each.pinned));
+    },
+  },
+  {
+    title: "Slack fails",
+    text: "Nobody can type a command, and Muster cannot post. The peers keep running.",
+    action: "Take Slack down",
+    run: () => control("slack down"),
+  },
+  {
+    title: "An alert fires",
+    text: "Alertmanager notifies one peer. It opens an incident without Slack, and the other " +
+      "peers learn of it.",
+    action: "Fire the alert",
+    async run() {
+      await repairCluster();
+      await choose({ pane: "cluster" });
+      await control(`alert ${takePeer()} firing`);
+      await until("the incident", () => incidentAt(1) && incidentAt(3) && peersAgree());
+    },
+  },
+  {
+    title: "The network splits",
+    text: "Peer 3 loses both of its links. Each side keeps accepting changes.",
+    action: "Cut off peer 3",
+    run: () => control("cut 1 3").then(() => control("cut 2 3")),
+  },
+  {
+    title: "Both sides work",
+    text: "Responders carry on in the web console: open one from the list of peers. Or let this " +
+      "step add a task on peer 1 and another on peer 3.",
+    action: "Add both tasks",
+    async run() {
+      for (const { peer, user, text } of [
+        { peer: 1, user: "U0ANN", text: "Roll back the checkout deploy" },
+        { peer: 3, user: "U0BOB", text: "Update the status page" },
+      ]) {
+        const incident = incidentAt(peer)?.id;
+        if (!incident) throw new Error(`Peer ${peer} is down, or has no open incident.`);
+        await act("task", { peer, user, text, incident });
+      }
+    },
+  },
+  {
+    title: "The network heals",
+    text: "The peers now hold different data. Once they are linked again they merge it, and no " +
+      "change is lost.",
+    action: "Heal the links",
+    run: () => control("heal").then(() => until("the peers to agree", peersAgree)),
+  },
+  {
+    title: "Slack catches up",
+    text: "When Slack returns, Muster creates the incident's channel and pins its board. After a " +
+      "long outage this can take a minute.",
+    action: "Bring Slack back",
+    async run() {
+      await control("slack up");
+      const channel = await until("the incident's channel", () =>
+        state().cluster.peers.map((peer) => peer.incident?.channel?.id).find(Boolean));
+      await choose({ channel, tab: "messages", pane: "slack" });
+      await until("the board", () => state().slack.messages.some((each) => each.pinned));
+    },
+  },
+];
+
+const END = {
+  title: "Your turn",
+  text: "The board has the tasks from both sides. Press its buttons, kill a peer, open a console " +
+    "or set a status.",
+  action: "Start again",
+};
+
+let current = 0;
+let running = false;
+
+async function advance() {
+  if (running) return;
+  running = true;
+  if (current === STEPS.length) current = 0;
+  else if (await reported(STEPS[current].run())) current += 1;
+  running = false;
+}
+
+export function tourView() {
+  const { title, text, action } = STEPS[current] ?? END;
+  return h("section.card.tour", { "aria-label": "Tour" },
+    h("ol.tour-steps", STEPS.map((step, index) =>
+      h("li", { class: index < current && "done", "aria-current": index === current && "step" },
+        h("span.step-mark", index < current ? icon("check") : index + 1),
+        h("span.step-title", step.title)))),
+    h("div.tour-now",
+      h("p.grow", { "aria-live": "polite" }, h("strong", `${title}. `), text),
+      button(running ? "Working…" : action, {
+        class: current < STEPS.length && "primary", "aria-disabled": running, onclick: advance,
+      })));
+}

@@ -1,0 +1,212 @@
+#include "node/demo/demo.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <CLI/CLI.hpp>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <iostream>
+#include <memory>
+
+#include "node/demo/browser/page.h"
+#include "node/demo/harness/demo_cluster.h"
+#include "node/demo/harness/loopback_port.h"
+#include "node/demo/prompt/line.h"
+#include "node/demo/prompt/line_input.h"
+#include "node/demo/prompt/people.h"
+#include "node/demo/prompt/session.h"
+#include "node/demo/prompt/slack.h"
+#include "node/os/clock.h"
+
+namespace node::cli {
+namespace {
+
+constexpr int kInterrupted = 130;  // As a shell reports an end by SIGINT.
+
+struct DemoOptions {
+  std::string dir;
+  bool keep = false;
+  bool serve = false;
+};
+
+// The demo's folder; a fresh one goes with the demo unless it is to be kept.
+class DemoFolder {
+ public:
+  static crdt::Result<DemoFolder> choose(const DemoOptions& options) {
+    if (!options.dir.empty()) return DemoFolder(options.dir, false);
+    std::error_code error;
+    const auto base = std::filesystem::temp_directory_path(error);
+    if (error) {
+      return crdt::Error("cannot find a directory for temporary files: " + error.message() +
+                         "; set TMPDIR or use --dir");
+    }
+    std::string path = (base / "muster-demo-XXXXXX").string();
+    if (::mkdtemp(path.data()) == nullptr) {
+      return crdt::Error("cannot create a directory in " + base.string() + ": " +
+                         std::strerror(errno) + "; choose another with --dir");
+    }
+    return DemoFolder(path, !options.keep);
+  }
+
+  DemoFolder(DemoFolder&& other) noexcept
+      : path_(std::exchange(other.path_, {})), remove_(std::exchange(other.remove_, false)) {}
+
+  ~DemoFolder() {
+    std::error_code ignored;
+    if (remove_) std::filesystem::remove_all(path_, ignored);
+  }
+
+  const std::filesystem::path& path() const { return path_; }
+  bool removed_at_end() const { return remove_; }
+  void keep() { remove_ = false; }
+
+ private:
+  DemoFolder(std::filesystem::path path, bool remove) : path_(std::move(path)), remove_(remove) {}
+
+  std::filesystem::path path_;
+  bool remove_;
+};
+
+void introduce(const DemoFolder& folder, DemoCluster& cluster) {
+  std::cout << "Three peers, each a process with its own store. Their files are in "
+            << folder.path().string()
+            << (folder.removed_at_end()
+                    ? ", which is deleted when the demo ends unless you pass --keep"
+                    : ", which is kept")
+            << ".\n";
+  for (int peer = 1; peer <= cluster.size(); ++peer) {
+    std::cout << "  peer " << peer << "  process " << cluster.pid_of(peer)
+              << "  slack http://127.0.0.1:" << cluster.slack_port(peer)
+              << "  admin http://127.0.0.1:" << cluster.admin_port(peer) << "\n";
+  }
+  std::error_code ignored;
+  const auto program = std::filesystem::read_symlink("/proc/self/exe", ignored);
+  std::cout << "To inspect a peer from another terminal: " << program.string() << " status --data "
+            << (folder.path() / "peer-1" / "store").string() << "\n"
+            << std::flush;
+}
+
+// One types; a failure is shown and one types on.
+int converse(LineInput& input, DemoSession& session, const DemoCluster& cluster) {
+  std::cout << "Try 1> /ir add disk full on db-3 @ann !red   then   2> /ir list   or help.\n"
+               "For personas, try 1> /persona   then   2> status :palm_tree:\n";
+  while (!session.quit()) {
+    const auto text = input.next(session.prompt());
+    if (!text) {
+      std::cout << "\n";
+      break;
+    }
+    const auto line = parse_demo_line(*text, cluster.size());
+    const auto done = line ? session.perform(*line) : crdt::Result<void>(line.error());
+    if (!done) std::cout << "   " << done.error().message << "\n";
+  }
+  return kDone;
+}
+
+// A script: the first failure ends it.
+int run_script(LineInput& input, DemoSession& session, DemoCluster& cluster) {
+  const auto pause = [&input](std::chrono::milliseconds time) { return input.pause(time); };
+  for (int number = 1; !session.quit(); ++number) {
+    const auto text = input.next();
+    if (!text) break;
+    std::cout << *text << "\n" << std::flush;
+    const auto line = parse_demo_line(*text, cluster.size());
+    auto done = line ? crdt::Result<void>() : crdt::Result<void>(line.error());
+    const bool idle = line && std::holds_alternative<NothingLine>(*line);
+    const bool check = line && std::holds_alternative<ExpectLine>(*line);
+    if (done && !idle && !check) done = cluster.settle(pause);
+    if (done) done = session.perform(*line);
+    if (done) continue;
+    if (input.interrupted()) break;
+    std::cout << std::flush;
+    std::cerr << "line " << number << ": " << *text << "\n  failed: " << done.error().message
+              << "\n";
+    return kFailed;
+  }
+  return input.interrupted() ? kInterrupted : kDone;
+}
+
+// Runs the prompt or a script, and serves the page during all of its waits.
+int play(const DemoOptions& options, LineInput& input, const DemoWorld& world) {
+  DemoPage page(world);
+  const auto url = page.listen();
+  if (!url) return failed(url.error(), kUnusable);
+  std::cout << "Open the demo in a browser: " << *url << std::endl;
+  input.while_waiting([&page] { page.serve(); });
+  DemoSession session(world.cluster, world.slack, world.personas, world.controls, std::cout,
+                      ::isatty(STDOUT_FILENO) == 1,
+                      [&input](std::chrono::milliseconds time) { return input.pause(time); });
+  const int code = ::isatty(STDIN_FILENO) == 1 ? converse(input, session, world.cluster)
+                                               : run_script(input, session, world.cluster);
+  bool serving = options.serve && code == kDone && !session.quit();
+  while (serving) serving = input.pause(std::chrono::minutes(1));
+  input.while_waiting(nullptr);
+  return code;
+}
+
+int demo(const DemoOptions& options) {
+  LineInput input;  // Before any thread: see there.
+  auto folder = DemoFolder::choose(options);
+  if (!folder) return failed(folder.error(), kUnusable);
+  const auto slack = DemoSlack::open({kDemoTeam});
+  if (!slack) return failed(slack.error(), kUnusable);
+  // The stores of an earlier run in the same folder still know that run's channels.
+  (*slack)->with([](DemoSlack::Workspace& workspace) {
+    workspace.setup().first_new_channel =
+        static_cast<std::uint64_t>(read_clock().wall.time_since_epoch() / std::chrono::seconds(1)) *
+        100;
+  });
+  DemoCluster::Options wanted;
+  wanted.folder = folder->path();
+  wanted.slack_api_url = (*slack)->url();
+  wanted.bot_token = kDemoToken;
+  const auto cluster = DemoCluster::create(wanted);
+  if (!cluster) return failed(cluster.error(), kUnusable);
+  const auto oauth =
+      write_oauth_settings(folder->path(), "http://" + loopback_address((*cluster)->slack_port(1)));
+  if (!oauth) return failed(oauth.error(), kUnusable);
+  if (auto enabled = (*cluster)->enable_oauth(*oauth); !enabled) {
+    return failed(enabled.error(), kUnusable);
+  }
+  const auto pause = [&input](std::chrono::milliseconds time) { return input.pause(time); };
+  DemoPersonas personas(**cluster, **slack, pause);
+  for (int peer = 1; peer <= (*cluster)->size(); ++peer) {
+    if (input.interrupted()) return kInterrupted;
+    if (auto started = (*cluster)->start(peer); !started) {
+      folder->keep();
+      return failed(crdt::Error(started.error().message + "; its log is in " +
+                                (*cluster)->folder_of(peer).string()));
+    }
+  }
+  if (auto ready = personas.set_up(); !ready) {
+    if (input.interrupted()) return kInterrupted;
+    std::cerr << "The sample personas are not set up: " << ready.error().message << "\n";
+  }
+  introduce(*folder, **cluster);
+  DemoControls controls(**cluster, **slack, personas);
+  const int code = play(options, input, {**cluster, **slack, personas, controls});
+  (*cluster)->stop_all();
+  std::cout << "All peers have stopped." << std::endl;
+  return code;
+}
+
+}  // namespace
+
+void add_demo(CLI::App& app, Action& action) {
+  auto options = std::make_shared<DemoOptions>();
+  CLI::App* command = app.add_subcommand("demo", "Run three local peers and a fake Slack");
+  command->add_option("--dir", options->dir,
+                      "Store the demo's data in this directory, and resume from it next time");
+  command->add_flag("--keep", options->keep, "Keep the temporary directory when the demo ends");
+  command->add_flag("--serve", options->serve,
+                    "Keep serving the browser page after the input ends");
+  command->footer(
+      "Examples:\n  muster demo\n  muster demo --serve < /dev/null\n  muster demo < "
+      "tests/cluster/first_demo.txt\n\n" +
+      std::string(demo_help()));
+  command->callback([options, &action] { action = [options] { return demo(*options); }; });
+}
+
+}  // namespace node::cli

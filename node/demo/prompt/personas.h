@@ -1,0 +1,38 @@
+// Connects the sample users to the demo's peers, and gives ann her pairs.
+#pragma once
+
+#include <string>
+
+#include "crdt/base/result.h"
+#include "node/demo/harness/demo_cluster.h"
+#include "node/demo/prompt/profiles.h"
+#include "node/demo/prompt/slack.h"
+
+namespace node::cli {
+
+class DemoPersonas : public DemoProfiles {
+ public:
+  DemoPersonas(DemoCluster& cluster, DemoSlack& slack, DemoCluster::Pause pause);
+
+  // Sends Slack's events to the peers' current ports.
+  void route_events();
+
+  // Onboards and connects ann. REQUIRES running peers.
+  [[nodiscard]] crdt::Result<void> set_up();
+
+  // These take a name such as "ann". They wait briefly for the peers to update the profile.
+  [[nodiscard]] crdt::Result<void> connect(int peer, const std::string& user);
+  [[nodiscard]] crdt::Result<void> set_status(int peer, const std::string& user,
+                                              const std::string& emoji);
+
+  // Explains why the profile may not match the status. Empty if there is no such reason.
+  [[nodiscard]] std::string hint(int peer, const std::string& user);
+
+ private:
+  [[nodiscard]] crdt::Result<void> wait_for_queue(int peer, const std::string& user);
+
+  DemoCluster& cluster_;
+  DemoCluster::Pause pause_;
+};
+
+}  // namespace node::cli
