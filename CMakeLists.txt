@@ -121,8 +121,11 @@ muster_library(gossip "${gossip_sources}" crdt)
 muster_schemas(gossip gossip/protocol)
 
 muster_sources(slack_sources slack)
+muster_sources(fake_slack_sources slack/fake)
+list(REMOVE_ITEM slack_sources ${fake_slack_sources})
 muster_library(slack "${slack_sources}" crdt OpenSSL::Crypto nlohmann_json::nlohmann_json
                PkgConfig::UTF8PROC)
+muster_library(fake_slack "${fake_slack_sources}" slack)
 
 include(node/web/embed.cmake)
 include(node/console/files.cmake)
@@ -144,17 +147,17 @@ list(FILTER codec_sources INCLUDE REGEX "/(canvas|convert|decode[a-z_]*|encode|t
 muster_library(picture_codec "${codec_sources}" crdt)
 target_link_libraries(picture_codec PRIVATE PkgConfig::CODECS)
 
-muster_embed(demo_files node/demo/browser)
 set(completion ${CMAKE_SOURCE_DIR}/node/cli/program)
 muster_embed(completion_scripts node/cli/program bash=${completion}/bash.sh
              zsh=${completion}/muster.zsh fish=${completion}/muster.fish)
 
 muster_sources(node_sources node)
 muster_sources(bench_sources node/bench)
+muster_sources(demo_sources node/demo)
 list(REMOVE_ITEM node_sources ${replica_sources} ${lmdb_sources} ${codec_sources} ${bench_sources}
-                              ${CMAKE_CURRENT_SOURCE_DIR}/node/main.cc)
+                              ${demo_sources} ${CMAKE_CURRENT_SOURCE_DIR}/node/main.cc)
 muster_library(node "${node_sources}" lmdb_store CLI11::CLI11 CURL::libcurl OpenSSL::SSL
-               PkgConfig::EDIT picture_codec demo_files completion_scripts)
+               picture_codec completion_scripts)
 set_source_files_properties(node/net/asio_impl.cc node/socket/web_socket.cc
                             PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # Asio and Beast are compiled once, in one file of node; every user must see the same definitions.
@@ -175,9 +178,16 @@ add_executable(muster node/main.cc)
 target_link_libraries(muster PRIVATE node)
 use_jemalloc(muster)
 
-# `muster bench` runs this program. The server does not link the library.
+# `muster demo` and `muster bench` run these programs. The server links neither library.
+muster_embed(demo_files node/demo/browser)
+list(REMOVE_ITEM demo_sources ${CMAKE_CURRENT_SOURCE_DIR}/node/demo/main.cc)
+muster_library(demo "${demo_sources}" node fake_slack demo_files PkgConfig::EDIT)
+add_executable(muster-demo node/demo/main.cc)
+target_link_libraries(muster-demo PRIVATE demo)
+add_dependencies(muster-demo muster)
+
 list(REMOVE_ITEM bench_sources ${CMAKE_CURRENT_SOURCE_DIR}/node/bench/main.cc)
-muster_library(benchmarks "${bench_sources}" node)
+muster_library(benchmarks "${bench_sources}" demo)
 add_executable(muster-bench node/bench/main.cc)
 target_link_libraries(muster-bench PRIVATE benchmarks)
 use_jemalloc(muster-bench)
@@ -191,7 +201,7 @@ muster_sources(maelstrom_sources simulation/maelstrom)
 list(REMOVE_ITEM simulation_sources ${maelstrom_sources}
                                     ${CMAKE_CURRENT_SOURCE_DIR}/simulation/cluster/link_tap.cc
                                     ${CMAKE_CURRENT_SOURCE_DIR}/simulation/cli/main.cc)
-muster_library(simulation "${simulation_sources}" replica lmdb_store link_tap
+muster_library(simulation "${simulation_sources}" replica lmdb_store link_tap fake_slack
                nlohmann_json::nlohmann_json)
 include(simulation/report/page/files.cmake)
 

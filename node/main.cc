@@ -37,8 +37,6 @@
 #include "node/cli/program/launcher.h"
 #include "node/cli/program/program.h"
 #include "node/cli/setup/setup.h"
-#include "node/demo/demo.h"
-#include "node/demo/fake_slack.h"
 #include "node/picture/worker.h"
 
 extern "C" {
@@ -47,6 +45,11 @@ const char* malloc_conf = "narenas:1";
 }
 
 namespace {
+
+template <const node::cli::ExternalCommand& kCommand>
+void list(CLI::App& app, node::cli::Action& /*action*/) {
+  node::cli::add_external(app, kCommand);
+}
 
 // Commands are listed as they are added, by group.
 void add_commands(CLI::App& app, node::cli::Action& action) {
@@ -58,7 +61,7 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
     }
   };
   using namespace node::cli;
-  group("Try it", {add_demo, add_fake_slack, add_slack, add_bench});
+  group("Try it", {list<kDemoCommand>, list<kFakeSlackCommand>, add_slack, list<kBenchCommand>});
   group("Run a peer",
         {add_setup, add_init, add_join, add_bootstrap, add_serve, add_status, add_doctor});
   group("Run a cluster",
@@ -85,12 +88,14 @@ void define_muster(CLI::App& app, node::cli::Action& action) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  // The demo starts its peers as /proc/self/exe: top and pkill would know them as "exe".
+  // Workers are started as /proc/self/exe, which top and pkill would show as "exe".
   ::prctl(PR_SET_NAME, "muster");
   // Log rotation may signal every process named muster. Only a running server reacts.
   std::signal(SIGUSR1, SIG_IGN);
   if (argc == 2 && argv[1] == node::kPictureWorkerArgument) return node::picture_worker_main();
   const std::vector<std::string> words(argv + 1, argv + argc);
-  if (node::cli::is_bench_line(words)) return node::cli::exec_bench(words);
+  if (const auto command = node::cli::find_external(words)) {
+    return node::cli::exec_external(*command, words);
+  }
   return node::cli::run_program(define_muster, words);
 }

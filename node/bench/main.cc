@@ -48,7 +48,7 @@ int run(RequestsOptions& options) {
   if (const auto good = check(options.bench); !good)
     return cli::failed(good.error(), cli::kUnusable);
   if (options.bench.target.empty()) {
-    const auto server = cli::find_bench_server();
+    const auto server = cli::find_server();
     if (!server) return cli::failed(server.error(), cli::kUnusable);
     options.bench.binary = *server;
   }
@@ -132,7 +132,7 @@ struct ReplicationOptions {
 };
 
 int run(ReplicationOptions& options) {
-  const auto server = cli::find_bench_server();
+  const auto server = cli::find_server();
   if (!server) return cli::failed(server.error(), cli::kUnusable);
   options.bench.binary = *server;
   const auto figures = bench_replication(options.bench);
@@ -220,8 +220,7 @@ void add_replication(CLI::App& bench, cli::Action& action) {
 }
 
 void define_benchmarks(CLI::App& app, cli::Action& action) {
-  cli::add_bench(app, action);
-  CLI::App* bench = app.get_subcommand("bench");
+  CLI::App* bench = cli::add_external(app, cli::kBenchCommand);
   bench->require_subcommand(1);
   bench->footer("Example:\n  muster bench requests --sweep");
   add_requests(*bench, action);
@@ -235,6 +234,6 @@ int main(int argc, char** argv) {
   std::vector<std::string> words(argv + 1, argv + argc);
   // `muster-bench ARGUMENTS` is short for `muster bench ARGUMENTS`.
   const bool asks_version = words.size() == 1 && words.front() == "--version";
-  if (!asks_version && !node::cli::is_bench_line(words)) words.insert(words.begin(), "bench");
+  if (!asks_version && !node::cli::find_external(words)) words.insert(words.begin(), "bench");
   return node::cli::run_program(node::bench::define_benchmarks, words);
 }

@@ -10,6 +10,7 @@
 #include <iostream>
 #include <memory>
 
+#include "node/cli/program/launcher.h"
 #include "node/demo/browser/page.h"
 #include "node/demo/harness/demo_cluster.h"
 #include "node/demo/harness/loopback_port.h"
@@ -69,7 +70,7 @@ class DemoFolder {
   bool remove_;
 };
 
-void introduce(const DemoFolder& folder, DemoCluster& cluster) {
+void introduce(const DemoFolder& folder, DemoCluster& cluster, const std::string& server) {
   std::cout << "Three peers, each a process with its own store. Their files are in "
             << folder.path().string()
             << (folder.removed_at_end()
@@ -81,9 +82,7 @@ void introduce(const DemoFolder& folder, DemoCluster& cluster) {
               << "  slack http://127.0.0.1:" << cluster.slack_port(peer)
               << "  admin http://127.0.0.1:" << cluster.admin_port(peer) << "\n";
   }
-  std::error_code ignored;
-  const auto program = std::filesystem::read_symlink("/proc/self/exe", ignored);
-  std::cout << "To inspect a peer from another terminal: " << program.string() << " status --data "
+  std::cout << "To inspect a peer from another terminal: " << server << " status --data "
             << (folder.path() / "peer-1" / "store").string() << "\n"
             << std::flush;
 }
@@ -148,6 +147,8 @@ int play(const DemoOptions& options, LineInput& input, const DemoWorld& world) {
 
 int demo(const DemoOptions& options) {
   LineInput input;  // Before any thread: see there.
+  const auto server = find_server();
+  if (!server) return failed(server.error(), kUnusable);
   auto folder = DemoFolder::choose(options);
   if (!folder) return failed(folder.error(), kUnusable);
   const auto slack = DemoSlack::open({kDemoTeam});
@@ -159,6 +160,7 @@ int demo(const DemoOptions& options) {
         100;
   });
   DemoCluster::Options wanted;
+  wanted.binary = *server;
   wanted.folder = folder->path();
   wanted.slack_api_url = (*slack)->url();
   wanted.bot_token = kDemoToken;
@@ -184,7 +186,7 @@ int demo(const DemoOptions& options) {
     if (input.interrupted()) return kInterrupted;
     std::cerr << "The sample personas are not set up: " << ready.error().message << "\n";
   }
-  introduce(*folder, **cluster);
+  introduce(*folder, **cluster, *server);
   DemoControls controls(**cluster, **slack, personas);
   const int code = play(options, input, {**cluster, **slack, personas, controls});
   (*cluster)->stop_all();
@@ -196,7 +198,7 @@ int demo(const DemoOptions& options) {
 
 void add_demo(CLI::App& app, Action& action) {
   auto options = std::make_shared<DemoOptions>();
-  CLI::App* command = app.add_subcommand("demo", "Run three local peers and a fake Slack");
+  CLI::App* command = add_external(app, kDemoCommand);
   command->add_option("--dir", options->dir,
                       "Store the demo's data in this directory, and resume from it next time");
   command->add_flag("--keep", options->keep, "Keep the temporary directory when the demo ends");

@@ -9,6 +9,7 @@
 #include <memory>
 #include <string>
 
+#include "node/cli/program/launcher.h"
 #include "node/demo/prompt/line_input.h"
 #include "node/demo/prompt/socket_session.h"
 #include "node/os/clock.h"
@@ -76,8 +77,7 @@ int run_fake_slack(const FakeSlackOptions& options) {
 
 void add_fake_slack(CLI::App& app, Action& action) {
   auto options = std::make_shared<FakeSlackOptions>();
-  CLI::App* command = app.add_subcommand(
-      "fake-slack", "Run a fake Slack for trying your own peers on this machine");
+  CLI::App* command = add_external(app, kFakeSlackCommand);
   command->add_option(
       "--port", options->port,
       "Loopback port, or 0 for a free one (default: " + std::to_string(options->port) + ")");

@@ -1,6 +1,6 @@
 # The Debian package: programs, unit, user, manual. `./run package` builds it with CPack.
 set(deploy ${CMAKE_CURRENT_LIST_DIR})
-install(TARGETS muster muster-bench muster-sim RUNTIME DESTINATION bin)
+install(TARGETS muster muster-bench muster-demo muster-sim RUNTIME DESTINATION bin)
 install(FILES ${deploy}/muster.service DESTINATION lib/systemd/system)
 install(FILES ${deploy}/muster.sysusers DESTINATION lib/sysusers.d RENAME muster.conf)
 install(FILES ${deploy}/muster.tmpfiles DESTINATION lib/tmpfiles.d RENAME muster.conf)
@@ -31,7 +31,7 @@ foreach(text "muster.1:man/man1" "debian/changelog:doc/muster")
   list(APPEND package_files ${compressed})
   install(FILES ${compressed} DESTINATION share/${folder})
 endforeach()
-foreach(program muster-bench muster-sim)
+foreach(program muster-bench muster-demo muster-sim)
   install(FILES ${CMAKE_CURRENT_BINARY_DIR}/package/muster.1.gz DESTINATION share/man/man1
           RENAME ${program}.1.gz)
 endforeach()

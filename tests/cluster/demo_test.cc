@@ -198,7 +198,7 @@ TEST(DemoPage, NeedsItsKeyItsHostAndItsOrigin) {
   EXPECT_EQ(page.status, 200);
   EXPECT_THAT(page.header("content-security-policy"), HasSubstr("default-src 'none'"));
   EXPECT_EQ(demo.get("console/ui/dom.js").status, 200);
-  EXPECT_EQ(demo.get("cli/demo/browser/page.cc").status, 404);
+  EXPECT_EQ(demo.get("demo/browser/page.cc").status, 404);
 
   std::string wrong_key = demo.url.target;
   wrong_key[1] = wrong_key[1] == '0' ? '1' : '0';

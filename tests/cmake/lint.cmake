@@ -4,7 +4,7 @@ if(MUSTER_FUZZ)
 endif()
 
 set(lint_folders crdt gossip slack node simulation tests)
-set(lint_libraries node simulation maelstrom test_support rapidcheck_gtest)
+set(lint_libraries demo simulation maelstrom test_support rapidcheck_gtest)
 
 # Sets `variable` to the project's files with the given extension, relative to the root.
 function(muster_lint_files variable extension)
@@ -70,6 +70,7 @@ set(tidy_unit_patterns
     "tests/[^/.]+"
     "simulation/maelstrom"
     "node/cli"
+    "node/demo"
     "[^/]+")
 muster_lint_files(sources cc)
 list(REMOVE_ITEM sources node/net/asio_impl.cc)  # Contains only library code.

@@ -15,8 +15,8 @@ namespace node::cli {
 namespace {
 
 constexpr const char* kPackageProgramDir = "/usr/bin";
-// The benchmarks measure the binary that the user ran, even if it was renamed.
-constexpr const char* kBenchServerVariable = "MUSTER_BENCH_SERVER";
+// Peers are started from the binary that the user ran, even if it was renamed.
+constexpr const char* kServerVariable = "MUSTER_SERVER_PROGRAM";
 
 // Returns an empty path if /proc is not mounted.
 std::filesystem::path running_program() {
@@ -36,17 +36,17 @@ crdt::Result<std::string> find_muster_program(const std::string& name) {
     }
     searched += (searched.empty() ? "" : " or ") + dir.string();
   }
-  return crdt::Error("the benchmarks need the program " + name + ", which is not in " + searched +
+  return crdt::Error("this command needs the program " + name + ", which is not in " + searched +
                      "; install the muster package, or build it with ./run build release " + name);
 }
 
 }  // namespace
 
-void add_bench(CLI::App& app, Action& /*action*/) {
-  app.add_subcommand("bench", "Measure Muster's performance on this machine");
+CLI::App* add_external(CLI::App& app, const ExternalCommand& command) {
+  return app.add_subcommand(std::string(command.name), std::string(command.description));
 }
 
-bool is_bench_line(const std::vector<std::string>& words) {
+std::optional<ExternalCommand> find_external(const std::vector<std::string>& words) {
   auto first = words.begin();
   auto last = words.end();
   if (words.size() > 1 && words.front() == kCompleteArgument) {
@@ -55,23 +55,26 @@ bool is_bench_line(const std::vector<std::string>& words) {
   }
   const auto command =
       std::find_if(first, last, [](const std::string& word) { return !word.starts_with('-'); });
-  return command != last && *command == "bench";
+  for (const ExternalCommand& external : {kDemoCommand, kFakeSlackCommand, kBenchCommand}) {
+    if (command != last && *command == external.name) return external;
+  }
+  return std::nullopt;
 }
 
-int exec_bench(const std::vector<std::string>& words) {
-  const auto program = find_muster_program("muster-bench");
+int exec_external(const ExternalCommand& command, const std::vector<std::string>& words) {
+  const auto program = find_muster_program(std::string(command.program));
   if (!program) return failed(program.error(), kUnusable);
   std::vector<char*> arguments = {const_cast<char*>(program->c_str())};  // execv modifies none.
   for (const std::string& word : words) arguments.push_back(const_cast<char*>(word.c_str()));
   arguments.push_back(nullptr);
-  ::setenv(kBenchServerVariable, running_program().c_str(), 1);
+  ::setenv(kServerVariable, running_program().c_str(), 1);
   ::execv(program->c_str(), arguments.data());
   const std::string reason = std::strerror(errno);
   return failed(crdt::Error("cannot run " + *program + ": " + reason), kUnusable);
 }
 
-crdt::Result<std::string> find_bench_server() {
-  const char* launcher = std::getenv(kBenchServerVariable);
+crdt::Result<std::string> find_server() {
+  const char* launcher = std::getenv(kServerVariable);
   if (launcher != nullptr && *launcher != 0) return {boost::system::in_place_value, launcher};
   return find_muster_program("muster");
 }

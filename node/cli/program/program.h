@@ -1,4 +1,4 @@
-// Parses a command line and runs its command. Shared by `muster` and `muster-bench`, so that both
+// Parses a command line and runs its command. Shared by `muster`, `muster-bench` and `muster-demo`, so that all
 // have the same help, error messages, completion and exit codes.
 #pragma once
 

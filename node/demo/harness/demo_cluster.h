@@ -39,8 +39,8 @@ class DemoCluster {
   static constexpr std::chrono::seconds kSettleWithin{30};  // Several redials on a busy machine.
 
   struct Options {
-    std::filesystem::path folder;                     // Made if missing, reused if there.
-    std::filesystem::path binary = "/proc/self/exe";  // muster itself.
+    std::filesystem::path folder;    // Made if missing, reused if there.
+    std::filesystem::path binary{};  // The `muster` program.
     int peers = 3;
     std::chrono::milliseconds drain{0};  // No load balancer looks at /readyz, unless one does.
     std::string slack_api_url;  // Where peers call Slack, with `bot_token`; empty: nowhere.

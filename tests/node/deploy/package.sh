@@ -31,6 +31,8 @@ version=$(dpkg-deb -f "$deb" Version)
 "$root/usr/bin/muster-sim" --seed 7 --minutes 0.1 >/dev/null || fail "muster-sim does not run"
 "$root/usr/bin/muster" bench requests --help >/dev/null || fail "muster bench does not run"
 [ -x "$root/usr/bin/muster-bench" ] || fail "it lacks muster-bench"
+"$root/usr/bin/muster" demo --help >/dev/null || fail "muster demo does not run"
+[ -x "$root/usr/bin/muster-demo" ] || fail "it lacks muster-demo"
 files=$(mktemp -d)
 "$root/usr/bin/muster" init --name a --cluster c --dir "$files/a" >/dev/null || fail "no init"
 rm -r "$files"
