@@ -20,12 +20,14 @@ find_program(MUSTER_MOLD mold)
 if(MUSTER_MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
-add_compile_options(-Wall -Wextra -Wpedantic -Werror -Wno-missing-field-initializers)
+# The presets decide whether warnings are errors, with CMAKE_COMPILE_WARNING_AS_ERROR.
+add_compile_options(-Wall -Wextra -Wpedantic -Wno-missing-field-initializers)
 if(CMAKE_UNITY_BUILD)  # g++ treats the sources included by a unity file as headers.
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endif()
 
 include(tests/cmake/instrumentation.cmake)
+include(tests/cmake/units.cmake)
 
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
@@ -57,45 +59,11 @@ function(muster_sources variable)
   set(${variable} ${sources} PARENT_SCOPE)
 endfunction()
 
-# In a unity build, compiles each folder of `target` as one file. Unlike batches of a fixed size,
-# these groups do not change when a file is added to another folder, so ccache keeps its results.
-function(muster_group_by_folder target)
-  if(CMAKE_UNITY_BUILD)
-    get_target_property(sources ${target} SOURCES)
-    # Deferred, so that sources can still be marked with SKIP_UNITY_BUILD_INCLUSION.
-    cmake_language(EVAL CODE "cmake_language(DEFER CALL muster_combine ${target} [[${sources}]])")
-  endif()
-endfunction()
-
-# CMake's own unity files contain absolute paths, so ccache could not share them between checkouts.
-function(muster_combine target sources)
-  get_target_property(compiled ${target} SOURCES)
-  foreach(source ${sources})
-    get_source_file_property(alone ${source} SKIP_UNITY_BUILD_INCLUSION)
-    if(NOT alone)
-      get_filename_component(path ${source} ABSOLUTE)
-      file(RELATIVE_PATH path ${CMAKE_SOURCE_DIR} ${path})
-      get_filename_component(folder ${path} DIRECTORY)
-      string(MAKE_C_IDENTIFIER ${folder} group)
-      list(APPEND groups ${group})
-      string(APPEND text_${group} "#include \"${path}\"\n")
-      list(REMOVE_ITEM compiled ${source})
-    endif()
-  endforeach()
-  list(REMOVE_DUPLICATES groups)
-  foreach(group ${groups})
-    set(file ${CMAKE_CURRENT_BINARY_DIR}/unity/${target}/${group}.cc)
-    file(CONFIGURE OUTPUT ${file} CONTENT "${text_${group}}")
-    list(APPEND compiled ${file})
-  endforeach()
-  set_target_properties(${target} PROPERTIES SOURCES "${compiled}" UNITY_BUILD OFF)
-endfunction()
-
 # A static library of `sources`. Further arguments are its public dependencies.
 function(muster_library name sources)
   add_library(${name} STATIC ${sources})
   target_link_libraries(${name} PUBLIC ${ARGN})
-  muster_group_by_folder(${name})
+  muster_unity(${name})
 endfunction()
 
 # Compiles every Cap'n Proto schema of `folder` into `target`; "<folder>/<schema>.h" is the header.
@@ -221,5 +189,5 @@ endif()
 
 enable_testing()
 add_subdirectory(tests)
-include(tests/cmake/precompile.cmake)
+include(tests/cmake/optimization.cmake)
 include(tests/cmake/lint.cmake)

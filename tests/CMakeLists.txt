@@ -25,31 +25,9 @@ add_custom_target(fast_tests)  # Built by `./run asan` and `./run tsan`.
 
 function(muster_test_program program)
   add_executable(${program} ${ARGN})
-  muster_group_by_folder(${program})
+  muster_unity(${program})
   target_link_libraries(${program} PRIVATE GTest::gmock GTest::gtest_main rapidcheck rapidcheck_gtest)
   target_link_libraries(${program} PRIVATE test_places)
-endfunction()
-
-# Optimizing test bodies takes longer than running them. The libraries they call stay optimized.
-function(muster_unoptimized program)
-  target_compile_options(${program} PRIVATE -O0)
-endfunction()
-
-# Under a sanitizer the same holds for sockets and the command line, where tests spend little time.
-if(MUSTER_SANITIZE)
-  foreach(target node benchmarks muster muster-bench muster-sim)
-    muster_unoptimized(${target})
-  endforeach()
-endif()
-
-# The linker keeps the first copy of each inline function. Listing the libraries before the test
-# objects makes mold keep their optimized copies instead of the unoptimized ones from the tests.
-function(muster_prefer_optimized program)
-  foreach(library crdt gossip slack replica ${ARGN} test_support)
-    if(NOT (MUSTER_SANITIZE AND library MATCHES "^(node|benchmarks)$"))
-      target_link_options(${program} PRIVATE $<TARGET_FILE:${library}>)
-    endif()
-  endforeach()
 endfunction()
 
 # In the planted preset, makes `program` enable the bug named by MUSTER_PLANT.
@@ -72,8 +50,6 @@ function(muster_tests folder)
   if(files)
     muster_test_program(${folder}_test ${files} ${helpers})
     target_link_libraries(${folder}_test PRIVATE ${ARGN} test_support)
-    muster_unoptimized(${folder}_test)
-    muster_prefer_optimized(${folder}_test ${ARGN})
     muster_plantable(${folder}_test)
     add_dependencies(fast_tests ${folder}_test)
     muster_entries(${folder}_test ${folder} suite "${fast_properties}")
@@ -164,10 +140,8 @@ set(cluster_helpers ${cluster_sources})
 list(FILTER cluster_sources INCLUDE REGEX "_test\\.cc$")
 list(FILTER cluster_helpers EXCLUDE REGEX "_test\\.cc$")
 muster_library(cluster_support "${cluster_helpers}" demo test_support test_places)
-muster_unoptimized(cluster_support)
 muster_test_program(cluster_test ${cluster_sources})
 target_link_libraries(cluster_test PRIVATE cluster_support)
-muster_unoptimized(cluster_test)
 add_dependencies(cluster_test muster muster-bench muster-demo)
 muster_plantable(muster)
 if(NOT MUSTER_SANITIZE)
@@ -181,7 +155,6 @@ muster_sources(upgrade_sources upgrade)
 if(upgrade_sources)
   muster_test_program(upgrade_test EXCLUDE_FROM_ALL ${upgrade_sources})
   target_link_libraries(upgrade_test PRIVATE cluster_support)
-  muster_unoptimized(upgrade_test)
   add_dependencies(upgrade_test muster muster-bench muster-demo)
 endif()
 

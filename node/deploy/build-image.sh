@@ -13,7 +13,9 @@ here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd)
 tag=muster:$(dpkg-deb --field "$package" Version)
 
 if [[ ! -f $folder/base.tar ]]; then
-  echo "Creating a Debian 12 base system. Later runs reuse it." >&2
+  # The package needs the libraries of the release that it was built on.
+  release=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
+  echo "Creating a base system from $release. Later runs reuse it." >&2
   # mmdebstrap copies this machine's host name and resolver settings. The hook empties them.
   # shellcheck disable=SC2016  # mmdebstrap expands $1.
   mmdebstrap --variant=apt --format=tar \
@@ -21,7 +23,7 @@ if [[ ! -f $folder/base.tar ]]; then
     --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/info/*' \
     --dpkgopt='path-exclude=/usr/share/locale/*' \
     --customize-hook='for f in hostname resolv.conf; do rm -f "$1/etc/$f"; : >"$1/etc/$f"; done' \
-    bookworm - >"$folder/base.tar.partial"
+    "$release" - >"$folder/base.tar.partial"
   mv "$folder/base.tar.partial" "$folder/base.tar"
 fi
 

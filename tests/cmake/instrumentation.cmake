@@ -26,6 +26,6 @@ if(MUSTER_FUZZ)
   # libstdc++ assertions catch reads of empty optionals and out-of-range indexes.
   add_compile_definitions(MUSTER_FUZZ _GLIBCXX_ASSERTIONS)
   add_compile_options(-fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all
-                      -fno-sanitize=vptr -Wno-error)  # The other builds enforce warnings.
+                      -fno-sanitize=vptr)
   add_link_options(-fsanitize=address,undefined)
 endif()

@@ -26,12 +26,12 @@ muster_simulation(simulation.removal_seed 1 1 --seed 771000765 --webhooks 2 --mi
 muster_simulation(simulation.lmdb_seeds 4 20 --store lmdb --minutes 2 --faults
                   crash,power-loss,all-down,disk-error,disk-full,lying-disk,rollback,wipe)
 
-# A seed must produce the same steps as in the release build, which has a different compiler and
-# memory layout. Skipped unless the release build exists and is of the same commit.
+# A seed must produce the same steps as in the test build, which has a different memory layout.
+# Skipped unless that build exists and is of the same commit.
 if(MUSTER_SANITIZE STREQUAL "address")
   add_test(NAME simulation.other_build
            COMMAND muster-sim --seeds 4 --minutes 5 --against
-                   ${CMAKE_SOURCE_DIR}/build/release/muster-sim)
+                   ${CMAKE_SOURCE_DIR}/build/test/muster-sim)
   set_tests_properties(simulation.other_build PROPERTIES LABELS fast TIMEOUT 600 COST 150
                        SKIP_REGULAR_EXPRESSION "File does not exist|it is of another commit")
 endif()

@@ -1,0 +1,198 @@
+# shellcheck shell=bash disable=SC2034  # ./run uses the lists.
+# The system packages that ./run needs, and their installation. ./run defines say and die.
+#
+# Each line is "package: purpose". The purpose is shown before the package is installed. Where
+# releases name a package differently, the name is a shell pattern, or several separated by "|".
+
+build_packages='
+cmake: describes the build
+ninja-build: runs the build
+pkgconf|pkg-config: finds libraries
+ccache: caches compiler output
+mold: links quickly
+libboost1.8[1-9]-dev|libboost1.9[0-9]-dev: networking (Asio and Beast)
+libabsl-dev: containers for the write buffer, and time zones
+tzdata: the rules of time zones
+libssl-dev: request signatures and TLS
+libcurl4-openssl-dev: outbound HTTP
+libxxhash-dev: checksums of stored values
+capnproto: compiles the message schemas
+libcapnp-dev: messages and stored values
+libjemalloc-dev: the memory allocator
+liblmdb-dev: the store
+nlohmann-json3-dev: JSON
+libutf8proc-dev: Unicode normalization of commands
+libsodium-dev: cryptography between peers
+libseccomp-dev: restricts system calls of the picture worker and after dropping root privileges
+libspng-dev: PNG pictures
+zlib1g-dev: compression for libspng
+libturbojpeg0-dev: JPEG pictures
+libgif-dev: GIF pictures
+libwebp-dev: WebP pictures
+libexif-dev: the orientation of photos
+liblcms2-dev: the color profiles of photos
+libstb-dev: resizes pictures
+libspdlog-dev: the log
+libcli11-dev: the command line
+libedit-dev: line editing in the demo
+libjs-chart.js: the charts of the web console
+libgtest-dev: GoogleTest
+libgmock-dev: GoogleMock
+librapidcheck-dev: property-based tests'
+
+test_packages='
+chromium|chromium-browser: opens the web console and the pages that muster-sim draws
+curl: follows a watch
+faketime: sets the clocks of single processes
+haproxy: the load balancer of the rolling restart
+iproute2: connects the containers of the deployment tests
+promtool|prometheus: tests the alert rules
+prometheus-alertmanager: delivers an alert
+strace: makes the disk of a process fail'
+
+node_packages='
+nodejs: runs the Slack emulator, the browser tests and ESLint
+npm: installs the Slack emulator, Playwright, ESLint and the schemas that tests check against'
+
+upgrade_packages='
+git: extracts the released version from history'
+
+package_packages='
+dpkg-dev: finds what the package depends on
+file: tells programs from other files'
+
+image_packages='
+mmdebstrap: creates the base system of the image
+buildah: builds the image
+uidmap: lets both run without root'
+
+image_check_packages='
+haproxy: the load balancer of the Compose file
+iproute2: connects the containers'
+
+gcc_packages='
+g++: compiles the optimized programs'
+
+clang_packages='
+clang: compiles the demo and the tests'
+
+sanitizer_packages='
+llvm: adds function names to sanitizer reports
+libclang-rt-dev: libFuzzer and the sanitizers'
+
+lint_packages='
+clang-format: checks formatting
+clang-tidy: static analysis of C++
+shellcheck: static analysis of scripts
+git: lists the source files'
+
+# Prints the first of the package names on standard input that matches the patterns $1. An earlier
+# pattern wins, and then the lowest version.
+first_match() {
+  local patterns pattern names name
+  IFS='|' read -ra patterns <<<"$1"
+  mapfile -t names
+  for pattern in "${patterns[@]}"; do
+    for name in "${names[@]}"; do
+      # shellcheck disable=SC2053  # It is a pattern.
+      [[ $name != $pattern ]] || { echo "$name" && return; }
+    done
+  done
+}
+
+# Prints the package that apt offers for the patterns $1, or nothing.
+offered_package() {
+  local patterns pattern
+  IFS='|' read -ra patterns <<<"$1"
+  for pattern in "${patterns[@]}"; do apt-cache pkgnames "${pattern%%[[*]*}"; done | sort -V |
+    first_match "$1"
+}
+
+# Installs the packages of the lists that this machine lacks. Prints nothing if it lacks none.
+need() {
+  local lines line patterns installed lacking=()
+  mapfile -t lines < <(printf '%s\n' "$@" | grep .)
+  if ! command -v dpkg-query >/dev/null || ! command -v apt-get >/dev/null; then
+    command -v cmake >/dev/null && command -v ninja >/dev/null && return
+    die "this system has no apt, so nothing can be installed for you." \
+        "Install the equivalents of these Debian packages, then run this again:" "${lines[*]%%: *}"
+  fi
+  IFS='|' read -ra patterns < <(printf '%s|' "${lines[@]%%: *}" && echo)
+  installed=$(dpkg-query -W -f '${db:Status-Status} ${Package}\n' "${patterns[@]}" 2>/dev/null |
+    sed -n 's/^installed //p' || true)
+  for line in "${lines[@]}"; do
+    [[ -n $(first_match "${line%%: *}" <<<"$installed") ]] || lacking+=("$line")
+  done
+  [[ ${#lacking[@]} -eq 0 ]] || install_packages "${lacking[@]}"
+}
+
+need_test_packages() {
+  need "$test_packages"
+  need_node
+}
+
+need_node() {
+  # Node.js is often installed without apt, or from a package that conflicts with Debian's npm.
+  if ! command -v node >/dev/null || ! command -v npm >/dev/null; then
+    need "$node_packages"
+  fi
+}
+
+# Lists the lines of a package list under the names that apt offers, and sets `chosen` to those names.
+choose_packages() {
+  local line name
+  chosen=()
+  say "Missing on this machine:"
+  for line in "$@"; do
+    name=${line%%: *}
+    [[ $name != *[[\|]* ]] || name=$(offered_package "$name")
+    chosen+=("${name:-${line%%: *}}")
+    printf '  %-20s %s\n' "${chosen[-1]}" "${line#*: }" >&2
+  done
+}
+
+# Takes the lines of a package list.
+install_packages() {
+  local as_root=() chosen
+  [[ ${EUID:-$(id -u)} -eq 0 ]] || as_root=(sudo)
+  if [[ ${MUSTER_INSTALL:-yes} == no ]]; then
+    choose_packages "$@"
+    die "MUSTER_INSTALL=no, so nothing was installed. By hand:" \
+        "${as_root[0]:+sudo }apt-get install --no-install-recommends ${chosen[*]}"
+  fi
+  if [[ ${#as_root[@]} -gt 0 ]] && ! command -v sudo >/dev/null; then
+    choose_packages "$@"
+    die "installing needs root, and there is no sudo here. As root, run:" \
+        "apt-get update && apt-get install --no-install-recommends ${chosen[*]}"
+  fi
+  say "Installing missing packages with apt-get${as_root[0]:+ through sudo}; this can take some minutes."
+  local log=${TMPDIR:-/tmp}/muster-apt.$$.log
+  local apt=("${as_root[@]}" env DEBIAN_FRONTEND=noninteractive LC_ALL=C.UTF-8
+             apt-get -o DPkg::Lock::Timeout=300 -q -y)
+  if ! "${apt[@]}" update >"$log" 2>&1 </dev/null; then
+    tail -n 15 "$log" >&2
+    die "apt-get update failed (its last lines are above; all of it: $log)." \
+        "Is this machine on the network, and are its sources in /etc/apt right?"
+  fi
+  choose_packages "$@"
+  refuse_other_boost "${as_root[*]}" "$(printf '%s\n' "${chosen[@]}" | first_match 'libboost*')"
+  if ! "${apt[@]}" install --no-install-recommends "${chosen[@]}" >>"$log" 2>&1 </dev/null; then
+    tail -n 15 "$log" >&2
+    die "apt-get install failed (its last lines are above; all of it: $log)." \
+        "Muster is built on Debian 12 and 13. By hand:" \
+        "${as_root[0]:+sudo }apt-get install --no-install-recommends ${chosen[*]}"
+  fi
+  rm -f "$log"
+}
+
+# The headers of two Boost versions conflict, and apt would only say "held broken packages".
+refuse_other_boost() {
+  local sudo_word=$1 wanted=$2 other
+  [[ -n $wanted ]] || return 0
+  other=$(dpkg-query -W -f '${db:Status-Status} ${Package}\n' 'libboost1*-dev' 2>/dev/null |
+    sed -n 's/^installed \(libboost1\.[0-9]*-dev\)$/\1/p' | head -n 1 || true)
+  [[ -n $other ]] || return 0
+  die "$other is installed; Muster needs $wanted, and apt allows only one of the two." \
+      "Remove it (apt lists what leaves with it), then run this again:" \
+      "${sudo_word:+$sudo_word }apt-get remove $other"
+}

@@ -1,0 +1,59 @@
+# Unity builds: which sources are compiled together. Most of the time for a small file goes into
+# headers and the templates that they instantiate, so larger units build faster. Smaller ones make
+# an edit cheaper.
+option(MUSTER_LARGE_UNITS "compile most targets as one file, instead of one file per folder" OFF)
+
+# With large units, the sources that match one of these patterns are split from their target's unit.
+# That keeps two cores busy. No unit may span two of the units in lint.cmake, because file-local
+# names are unique only within those.
+set(large_unit_patterns
+    slack/incident "slack/(chat|api|models)" "slack/(persona|install)" node/cli "simulation/(run|incident|report|cli)" tests/node/replica
+    tests/simulation/maelstrom)
+
+# Unlike batches of a fixed size, these units do not change when a file is added to another one, so
+# ccache keeps its results.
+function(muster_unit_of variable path)
+  get_filename_component(unit ${path} DIRECTORY)
+  if(MUSTER_LARGE_UNITS)
+    set(unit all)
+    foreach(pattern ${large_unit_patterns})
+      if(path MATCHES "^${pattern}/")
+        set(unit ${pattern})
+      endif()
+    endforeach()
+  endif()
+  string(MAKE_C_IDENTIFIER ${unit} unit)
+  set(${variable} ${unit} PARENT_SCOPE)
+endfunction()
+
+# In a unity build, replaces the sources of `target` with its units.
+function(muster_unity target)
+  if(CMAKE_UNITY_BUILD)
+    get_target_property(sources ${target} SOURCES)
+    # Deferred, so that sources can still be marked with SKIP_UNITY_BUILD_INCLUSION.
+    cmake_language(EVAL CODE "cmake_language(DEFER CALL muster_combine ${target} [[${sources}]])")
+  endif()
+endfunction()
+
+# CMake's own unity files contain absolute paths, so ccache could not share them between checkouts.
+function(muster_combine target sources)
+  get_target_property(compiled ${target} SOURCES)
+  foreach(source ${sources})
+    get_source_file_property(alone ${source} SKIP_UNITY_BUILD_INCLUSION)
+    if(NOT alone)
+      get_filename_component(path ${source} ABSOLUTE)
+      file(RELATIVE_PATH path ${CMAKE_SOURCE_DIR} ${path})
+      muster_unit_of(unit ${path})
+      list(APPEND units ${unit})
+      string(APPEND text_${unit} "#include \"${path}\"\n")
+      list(REMOVE_ITEM compiled ${source})
+    endif()
+  endforeach()
+  list(REMOVE_DUPLICATES units)
+  foreach(unit ${units})
+    set(file ${CMAKE_CURRENT_BINARY_DIR}/unity/${target}/${unit}.cc)
+    file(CONFIGURE OUTPUT ${file} CONTENT "${text_${unit}}")
+    list(APPEND compiled ${file})
+  endforeach()
+  set_target_properties(${target} PROPERTIES SOURCES "${compiled}" UNITY_BUILD OFF)
+endfunction()
