@@ -1,9 +1,9 @@
 #include "slack/features.h"
 
-#include "slack/incident/feature.h"
-#include "slack/incident/webhooks/feature.h"
+#include "slack/chat/feature.h"
 #include "slack/install/feature.h"
 #include "slack/persona/feature.h"
+#include "slack/webhooks/feature.h"
 
 namespace slack {
 namespace {

@@ -369,7 +369,9 @@ TEST(TidyRule, OrdersSubfoldersAndKeepsFeaturesApart) {
   EXPECT_FALSE(may_include("crdt/base/a.cc", "crdt/codec/b.h"));
   EXPECT_TRUE(may_include("slack/poll/a.cc", "slack/feature/b.h"));
   EXPECT_TRUE(may_include("slack/features.cc", "slack/poll/a.h"));
-  EXPECT_FALSE(may_include("slack/poll/a.cc", "slack/incident/b.h"));
+  EXPECT_TRUE(may_include("slack/poll/a.cc", "slack/incident/model/b.h"));
+  EXPECT_FALSE(may_include("slack/poll/a.cc", "slack/chat/front/b.h"));
+  EXPECT_FALSE(may_include("slack/incident/b.h", "slack/poll/a.h"));
   EXPECT_FALSE(may_include("slack/feature/b.h", "slack/poll/a.h"));
   EXPECT_THAT(wrong_directions({"node/new/a.cc", ""}), ElementsAre(HasSubstr("unknown folder")));
 }

@@ -19,9 +19,9 @@
 #include "node/core/body_limit.h"
 #include "node/state/metrics.h"
 #include "slack/feature/route.h"
-#include "slack/text/exact_json.h"
-#include "slack/text/json_reader.h"
-#include "slack/text/json_writer.h"
+#include "slack/json/exact_json.h"
+#include "slack/json/json_reader.h"
+#include "slack/json/json_writer.h"
 
 namespace node {
 namespace {

@@ -7,9 +7,9 @@
 #include "node/admin/audit.h"
 #include "node/admin/config_key.h"
 #include "node/admin/parameters.h"
+#include "slack/json/json_file.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/comma_list.h"
-#include "slack/text/json_file.h"
-#include "slack/text/json_reader.h"
 
 namespace node {
 namespace {

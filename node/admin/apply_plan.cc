@@ -4,11 +4,11 @@
 #include <set>
 
 #include "node/admin/config_key.h"
-#include "slack/incident/alerts/rules.h"
+#include "slack/alerts/rules.h"
 #include "slack/incident/fold/definition.h"
 #include "slack/incident/settings/store.h"
-#include "slack/incident/settings/value_reader.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
+#include "slack/json/value_reader.h"
 
 namespace node {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "node/admin/audit.h"
 #include "node/admin/parameters.h"
-#include "slack/text/exact_json.h"
+#include "slack/json/exact_json.h"
 
 namespace node {
 namespace {

@@ -6,9 +6,9 @@
 #include "crdt/document/edit.h"
 #include "crdt/document/state_hash.h"
 #include "crdt/types/mv_register.h"
-#include "slack/incident/config_keys.h"
+#include "slack/config_keys.h"
+#include "slack/json/exact_json.h"
 #include "slack/text/ascii.h"
-#include "slack/text/exact_json.h"
 
 namespace node {
 namespace {

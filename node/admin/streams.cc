@@ -8,7 +8,7 @@
 #include "node/admin/grants.h"
 #include "node/admin/revocation.h"
 #include "slack/feature/timeline_key.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace node {
 namespace {

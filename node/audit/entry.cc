@@ -6,8 +6,8 @@
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/number_in.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/calendar.h"
-#include "slack/text/json_reader.h"
 
 namespace node {
 namespace {

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "node/config/config.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace node {
 namespace {

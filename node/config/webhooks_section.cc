@@ -3,9 +3,9 @@
 
 #include "node/config/base_url.h"
 #include "node/config/sections.h"
-#include "slack/incident/webhooks/feature.h"
-#include "slack/incident/webhooks/signature.h"
 #include "slack/text/ascii.h"
+#include "slack/webhooks/feature.h"
+#include "slack/webhooks/signature.h"
 
 namespace node {
 namespace {

@@ -2,8 +2,8 @@
 
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/channel_key.h"
-#include "slack/incident/webhooks/event_fields.h"
-#include "slack/text/json_writer.h"
+#include "slack/json/json_writer.h"
+#include "slack/webhooks/event_fields.h"
 
 namespace node {
 

@@ -1,5 +1,5 @@
 #include "node/os/log.h"
-#include "slack/text/json_writer.h"
+#include "slack/json/json_writer.h"
 
 #include <spdlog/logger.h>
 #include <spdlog/pattern_formatter.h>

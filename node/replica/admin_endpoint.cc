@@ -8,7 +8,7 @@
 #include "node/replica/slack_calls.h"
 #include "node/state/retention.h"
 #include "node/web/routes.h"
-#include "slack/text/exact_json.h"
+#include "slack/json/exact_json.h"
 
 namespace node {
 namespace {

@@ -9,7 +9,7 @@
 #include "node/replica/retention.h"
 #include "node/replica/slack_endpoint.h"
 #include "node/replica/status_reporter.h"
-#include "slack/incident/board/feature.h"
+#include "slack/chat/board/feature.h"
 
 namespace node {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "slack/outbound/backoff.h"
+#include "slack/work/backoff.h"
 
 namespace node {
 namespace {

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "node/os/clock.h"
-#include "slack/incident/webhooks/feature.h"
-#include "slack/incident/webhooks/sender.h"
+#include "slack/webhooks/feature.h"
+#include "slack/webhooks/sender.h"
 
 namespace node {
 namespace {

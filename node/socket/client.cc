@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "slack/text/json_writer.h"
+#include "slack/json/json_writer.h"
 
 namespace node {
 namespace {

@@ -10,7 +10,7 @@
 #include "crdt/base/number_in.h"
 #include "crdt/codec/codec.h"
 #include "crdt/repository/keyspace.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/utf8.h"
 
 namespace node {

@@ -6,9 +6,9 @@
 #include "node/admin/audit.h"
 #include "node/admin/caller.h"
 #include "slack/feature/route.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
-#include "slack/text/json_reader.h"
 
 namespace node {
 namespace {

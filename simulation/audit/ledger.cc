@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "crdt/repository/repository.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace simulation {
 namespace {

@@ -11,7 +11,7 @@
 #include "node/state/records.h"
 #include "simulation/disk/store_front.h"
 #include "slack/feature/timeline_key.h"
-#include "slack/incident/webhooks/ledger.h"
+#include "slack/webhooks/ledger.h"
 
 namespace simulation {
 namespace {

@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/fake/picture.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace simulation {
 

@@ -8,7 +8,7 @@
 
 #include "simulation/core/node_clock.h"
 #include "slack/fake/picture.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace simulation {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "simulation/check/boards.h"
 #include "simulation/plan/incidents.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace simulation {
 namespace {

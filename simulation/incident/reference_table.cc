@@ -5,9 +5,9 @@
 #include <numeric>
 #include <set>
 
+#include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
-#include "slack/text/json_reader.h"
 
 namespace simulation {
 namespace {

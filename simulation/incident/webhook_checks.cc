@@ -11,8 +11,8 @@
 #include "slack/feature/packed.h"
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/events.h"
-#include "slack/incident/webhooks/ledger.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
+#include "slack/webhooks/ledger.h"
 
 namespace simulation {
 namespace {

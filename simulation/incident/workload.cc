@@ -10,8 +10,8 @@
 #include "slack/feature/timeline_key.h"
 #include "slack/inbound/events.h"
 #include "slack/incident/model/notice_record.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/form.h"
-#include "slack/text/json_reader.h"
 
 namespace simulation {
 namespace {

@@ -25,7 +25,7 @@
 #include "simulation/plan/personas.h"
 #include "simulation/plan/plan.h"
 #include "slack/fake/workspace.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace simulation {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "slack/json/json_reader.h"
 #include "slack/text/calendar.h"
-#include "slack/text/json_reader.h"
 
 namespace simulation {
 namespace {

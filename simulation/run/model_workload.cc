@@ -11,8 +11,8 @@
 #include "simulation/incident/reference_table.h"
 #include "simulation/plan/models.h"
 #include "simulation/run/bounds.h"
-#include "slack/incident/replay/rows.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
+#include "slack/models/rows.h"
 
 namespace simulation {
 namespace {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "simulation/check/persona_listing.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace simulation {
 namespace {

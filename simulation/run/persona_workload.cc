@@ -4,8 +4,8 @@
 
 #include "simulation/check/persona_stores.h"
 #include "simulation/plan/personas.h"
+#include "slack/json/json_reader.h"
 #include "slack/persona/model/picture_document.h"
-#include "slack/text/json_reader.h"
 
 namespace simulation {
 

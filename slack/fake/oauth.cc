@@ -7,8 +7,8 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/hash64.h"
 #include "slack/fake/core/wire.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/form.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::fake {
 namespace {

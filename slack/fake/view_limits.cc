@@ -6,8 +6,8 @@
 #include <string>
 
 #include "slack/fake/core/wire.h"
+#include "slack/json/json_reader.h"
 #include "slack/outbound/block_limits.h"
-#include "slack/text/json_reader.h"
 #include "slack/text/utf8.h"
 
 namespace slack::fake {

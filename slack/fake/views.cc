@@ -6,7 +6,7 @@
 
 #include "slack/fake/core/wire.h"
 #include "slack/fake/view_limits.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace slack::fake {
 namespace {

@@ -5,9 +5,9 @@
 
 #include "slack/fake/core/wire.h"
 #include "slack/fake/multipart.h"
+#include "slack/json/json_reader.h"
 #include "slack/outbound/api_body.h"
 #include "slack/text/form.h"
-#include "slack/text/json_reader.h"
 #include "slack/text/media_type.h"
 #include "slack/text/utf8.h"
 

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "slack/inbound/request.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/form.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::fake {
 namespace {

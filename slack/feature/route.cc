@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace slack {
 

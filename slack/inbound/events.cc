@@ -4,7 +4,7 @@
 #include <limits>
 #include <nlohmann/json.hpp>
 
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace slack {
 namespace {

@@ -4,8 +4,8 @@
 #include "slack/inbound/events.h"
 #include "slack/inbound/interaction.h"
 #include "slack/inbound/slash_command.h"
+#include "slack/json/json_writer.h"
 #include "slack/text/form.h"
-#include "slack/text/json_writer.h"
 #include "slack/text/media_type.h"
 
 namespace slack {

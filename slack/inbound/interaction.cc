@@ -6,7 +6,7 @@
 
 #include "slack/inbound/events.h"
 #include "slack/inbound/slash_command.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace slack {
 namespace {

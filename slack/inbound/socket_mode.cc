@@ -6,8 +6,8 @@
 #include "slack/inbound/events.h"
 #include "slack/inbound/interaction.h"
 #include "slack/inbound/slash_command.h"
-#include "slack/text/json_reader.h"
-#include "slack/text/json_writer.h"
+#include "slack/json/json_reader.h"
+#include "slack/json/json_writer.h"
 
 namespace slack {
 namespace {

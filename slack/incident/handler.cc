@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "slack/incident/front/respond.h"
+#include "slack/incident/respond.h"
 
 namespace slack {
 

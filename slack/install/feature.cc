@@ -6,7 +6,7 @@
 #include "slack/inbound/slash_command.h"
 #include "slack/install/oauth_flow.h"
 #include "slack/install/token_keeper.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace slack::install {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace slack::install {
 

@@ -3,8 +3,8 @@
 #include "slack/inbound/slash_command.h"
 #include "slack/install/oauth_access.h"
 #include "slack/install/page.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::install {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "slack/install/oauth_access.h"
-#include "slack/outbound/backoff.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
+#include "slack/work/backoff.h"
 
 namespace slack::install {
 namespace {

@@ -9,9 +9,9 @@
 #include <string>
 
 #include "slack/feature/backlog.h"
-#include "slack/feature/key_scan.h"
-#include "slack/feature/schedule.h"
 #include "slack/feature/token_store.h"
+#include "slack/work/key_scan.h"
+#include "slack/work/schedule.h"
 
 namespace slack::install {
 

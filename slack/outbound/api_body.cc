@@ -3,9 +3,9 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "slack/json/json_reader.h"
 #include "slack/outbound/web_api.h"
 #include "slack/text/form.h"
-#include "slack/text/json_reader.h"
 
 namespace slack {
 

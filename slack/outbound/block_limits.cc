@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/utf8.h"
 
 namespace slack {

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "crdt/base/byte_io.h"
+#include "slack/json/json_writer.h"
 #include "slack/outbound/block_limits.h"
-#include "slack/text/json_writer.h"
 
 namespace slack {
 namespace {

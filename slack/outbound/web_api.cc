@@ -5,9 +5,9 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "slack/json/json_reader.h"
+#include "slack/json/json_writer.h"
 #include "slack/text/ascii.h"
-#include "slack/text/json_reader.h"
-#include "slack/text/json_writer.h"
 
 namespace slack {
 namespace {

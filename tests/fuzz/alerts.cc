@@ -1,6 +1,6 @@
 // Bodies from Alertmanager and Grafana, and the rules for them.
-#include "slack/incident/alerts/rules.h"
-#include "slack/incident/alerts/wording.h"
+#include "slack/alerts/rules.h"
+#include "slack/alerts/wording.h"
 #include "slack/outbound/markup.h"
 #include "tests/fuzz/target.h"
 

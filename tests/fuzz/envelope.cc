@@ -2,7 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/inbound/socket_mode.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(envelope) {

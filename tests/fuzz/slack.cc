@@ -6,7 +6,7 @@
 #include "slack/inbound/request.h"
 #include "slack/incident/handler.h"
 #include "slack/incident/model/click.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 #include "tests/fuzz/target.h"
 
 namespace {

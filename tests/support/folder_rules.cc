@@ -8,6 +8,8 @@ namespace {
 
 // Stands for every folder of slack/ that is not listed, so a new feature needs no entry.
 constexpr std::string_view kAnyFeature = "slack/*";
+// Features follow this folder. They may include it and the earlier ones, but not each other.
+constexpr std::string_view kLastLibrary = "slack/incident";
 
 // A file may include headers of its own folder and of earlier ones. may_include() adds exceptions.
 // clang-format off
@@ -19,13 +21,11 @@ const std::vector<std::string_view> kFolderOrder = {
     "gossip/link", "gossip/cluster", "gossip/send", "gossip/recovery", "gossip/receive",
     "gossip/peer",
 
-    "slack/text", "slack/inbound", "slack/outbound", "slack/feature",
-    "slack/incident/vocabulary", "slack/incident/grammar", "slack/incident/settings",
-    "slack/incident/model", "slack/incident/links", "slack/incident/people",
-    "slack/incident/change", "slack/incident/fold", "slack/incident/view",
-    "slack/incident/board", "slack/incident/replay", "slack/incident/notify",
-    "slack/incident/alerts", "slack/incident/webhooks", "slack/incident/index",
-    "slack/incident/front", "slack/incident/api", "slack/incident",
+    "slack/text", "slack/json", "slack/inbound", "slack/outbound", "slack/feature", "slack/work",
+    "slack/users", "slack/incident/vocabulary", "slack/incident/grammar",
+    "slack/incident/settings", "slack/incident/model", "slack/incident/links",
+    "slack/incident/change", "slack/incident/fold", "slack/incident/view", kLastLibrary,
+    "slack/chat/board", "slack/chat/notify", "slack/chat/front", "slack/api/index",
     "slack/persona/input", "slack/persona/model", "slack/persona/work", "slack/persona/front",
     kAnyFeature, "slack", "slack/fake/core", "slack/fake/channels", "slack/fake",
 
@@ -54,10 +54,10 @@ auto position_of_file(std::string_view path) {
   return is_feature ? position_of_folder(kAnyFeature) : found;
 }
 
-// Returns "slack/incident" for every file of that feature, and "" outside features.
+// Returns "slack/chat" for every file of that feature, and "" outside features.
 std::string_view feature_of(std::string_view path) {
   const auto position = position_of_file(path);
-  if (position <= position_of_folder("slack/feature")) return {};
+  if (position <= position_of_folder(kLastLibrary)) return {};
   if (position > position_of_folder(kAnyFeature)) return {};
   return path.substr(0, path.find('/', path.find('/') + 1));
 }

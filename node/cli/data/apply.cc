@@ -12,9 +12,9 @@
 #include "node/core/display_text.h"
 #include "node/os/log.h"
 #include "node/os/named_file.h"
+#include "slack/json/json_file.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/form.h"
-#include "slack/text/json_file.h"
-#include "slack/text/json_reader.h"
 
 namespace node::cli {
 namespace {

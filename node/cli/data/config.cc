@@ -15,7 +15,7 @@
 #include "node/os/log.h"
 #include "node/os/named_file.h"
 #include "node/os/text_file.h"
-#include "slack/text/exact_json.h"
+#include "slack/json/exact_json.h"
 #include "slack/text/form.h"
 #include "slack/text/utf8.h"
 

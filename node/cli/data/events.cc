@@ -10,8 +10,8 @@
 #include "node/cli/data/recent_ids.h"
 #include "node/feed/feed.h"
 #include "node/os/log.h"
+#include "slack/json/exact_json.h"
 #include "slack/text/calendar.h"
-#include "slack/text/exact_json.h"
 #include "slack/text/form.h"
 
 namespace node::cli {

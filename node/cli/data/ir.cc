@@ -6,9 +6,9 @@
 
 #include "node/cli/common/peer_action.h"
 #include "node/cli/data/ir_text.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
 #include "slack/text/form.h"
-#include "slack/text/json_reader.h"
 
 namespace node::cli {
 namespace {

@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "node/cli/common/status_table.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/comma_list.h"
-#include "slack/text/json_reader.h"
 
 namespace node::cli {
 namespace {

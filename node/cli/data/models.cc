@@ -10,9 +10,9 @@
 #include "node/cli/common/progress.h"
 #include "node/cli/common/status_table.h"
 #include "node/os/log.h"
-#include "slack/incident/replay/routes.h"
+#include "slack/json/json_reader.h"
+#include "slack/models/routes.h"
 #include "slack/text/form.h"
-#include "slack/text/json_reader.h"
 
 namespace node::cli {
 namespace {

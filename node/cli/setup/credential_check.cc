@@ -10,9 +10,9 @@
 #include "slack/features.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/inbound/socket_mode.h"
+#include "slack/json/json_reader.h"
 #include "slack/outbound/web_api.h"
 #include "slack/text/form.h"
-#include "slack/text/json_reader.h"
 
 namespace node::cli {
 namespace {

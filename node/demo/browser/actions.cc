@@ -10,9 +10,9 @@
 #include "node/demo/browser/state.h"
 #include "node/demo/prompt/people.h"
 #include "node/os/clock.h"
+#include "slack/json/json_reader.h"
 #include "slack/persona/input/emoji.h"
 #include "slack/text/ascii.h"
-#include "slack/text/json_reader.h"
 #include "slack/text/utf8.h"
 
 namespace node::cli {

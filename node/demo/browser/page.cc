@@ -11,7 +11,7 @@
 #include "node/demo/prompt/people.h"
 #include "node/os/entropy.h"
 #include "slack/feature/picture.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace node::cli {
 namespace {

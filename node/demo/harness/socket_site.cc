@@ -5,8 +5,8 @@
 
 #include "slack/fake/core/wire.h"
 #include "slack/inbound/socket_mode.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/form.h"
-#include "slack/text/json_reader.h"
 #include "slack/text/utf8.h"
 
 namespace node::cli {

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "slack/fake/core/wire.h"
+#include "slack/json/json_reader.h"
 #include "slack/outbound/block_limits.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::fake {
 

@@ -5,7 +5,7 @@
 
 #include "slack/fake/channels/channels.h"
 #include "slack/fake/core/wire.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace slack::fake {
 namespace {

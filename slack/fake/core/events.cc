@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/fake/core/wire.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace slack::fake {
 

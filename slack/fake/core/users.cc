@@ -7,8 +7,8 @@
 #include "crdt/base/check.h"
 #include "crdt/base/hash64.h"
 #include "slack/fake/core/wire.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
-#include "slack/text/json_reader.h"
 #include "slack/text/utf8.h"
 
 namespace slack::fake {

@@ -7,11 +7,11 @@
 #include "crdt/base/number_in.h"
 #include "slack/incident/fold/facts.h"
 #include "slack/incident/settings/settings.h"
-#include "slack/incident/settings/value_reader.h"
+#include "slack/json/json_reader.h"
+#include "slack/json/value_reader.h"
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
 #include "slack/text/comma_list.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::incident {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "crdt/base/bytes.h"
 #include "slack/inbound/slash_command.h"
-#include "slack/text/json_reader.h"
-#include "slack/text/json_writer.h"
+#include "slack/json/json_reader.h"
+#include "slack/json/json_writer.h"
 
 namespace slack::incident {
 namespace {

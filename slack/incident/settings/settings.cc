@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "slack/incident/grammar/command.h"
-#include "slack/incident/settings/value_reader.h"
+#include "slack/json/json_reader.h"
+#include "slack/json/value_reader.h"
 #include "slack/outbound/markup.h"
 #include "slack/text/ascii.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::incident {
 namespace {

@@ -9,8 +9,8 @@
 #include "slack/incident/model/press.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
+#include "slack/json/json_writer.h"
 #include "slack/outbound/blocks.h"
-#include "slack/text/json_writer.h"
 #include "slack/text/utf8.h"
 
 namespace slack::incident {

@@ -7,10 +7,10 @@
 #include "crdt/base/hash64.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/view/phrases.h"
+#include "slack/json/json_reader.h"
 #include "slack/outbound/block_kit.h"
 #include "slack/outbound/blocks.h"
 #include "slack/text/ascii.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::incident {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "slack/feature/packed.h"
 #include "slack/inbound/slash_command.h"
-#include "slack/text/json_reader.h"
+#include "slack/json/json_reader.h"
 
 namespace slack::persona {
 namespace {

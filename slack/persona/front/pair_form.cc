@@ -1,10 +1,10 @@
 #include "slack/persona/front/pair_form.h"
 
+#include "slack/json/json_reader.h"
 #include "slack/outbound/block_kit.h"
 #include "slack/persona/front/views.h"
 #include "slack/persona/input/emoji.h"
 #include "slack/text/ascii.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::persona {
 namespace {

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "slack/json/json_reader.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/outbound/reply.h"
 #include "slack/persona/front/admin_check.h"
@@ -9,7 +10,6 @@
 #include "slack/persona/front/views.h"
 #include "slack/persona/input/emoji.h"
 #include "slack/text/ascii.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::persona {
 namespace {

@@ -3,8 +3,8 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/feature/token_store.h"
+#include "slack/json/json_reader.h"
 #include "slack/persona/model/profile.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::persona {
 namespace {

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/json/json_file.h"
 #include "slack/persona/input/emoji.h"
 #include "slack/persona/input/typed_text.h"
 #include "slack/text/ascii.h"
-#include "slack/text/json_file.h"
 
 namespace slack::persona {
 namespace {

@@ -4,9 +4,9 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/number_in.h"
+#include "slack/json/json_reader.h"
 #include "slack/outbound/web_api.h"
 #include "slack/persona/input/emoji.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::persona {
 namespace {

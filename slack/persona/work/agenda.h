@@ -11,8 +11,8 @@
 
 #include "slack/feature/account.h"
 #include "slack/feature/context.h"
-#include "slack/feature/schedule.h"
-#include "slack/outbound/backoff.h"
+#include "slack/work/backoff.h"
+#include "slack/work/schedule.h"
 
 namespace slack::persona {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "slack/json/json_reader.h"
 #include "slack/outbound/block_kit.h"
 #include "slack/outbound/mrkdwn.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::persona {
 namespace {

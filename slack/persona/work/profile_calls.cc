@@ -4,8 +4,8 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/base/planted.h"
+#include "slack/json/json_reader.h"
 #include "slack/persona/model/profile.h"
-#include "slack/text/json_reader.h"
 
 namespace slack::persona {
 namespace {

@@ -5,11 +5,11 @@
 #include <optional>
 #include <string_view>
 
-#include "slack/feature/key_scan.h"
 #include "slack/persona/work/cleaner.h"
 #include "slack/persona/work/importer.h"
 #include "slack/persona/work/notifier.h"
 #include "slack/persona/work/photo_saver.h"
+#include "slack/work/key_scan.h"
 
 namespace slack::persona {
 

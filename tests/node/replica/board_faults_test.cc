@@ -5,8 +5,8 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "slack/incident/board/feature.h"
-#include "slack/incident/feature.h"
+#include "slack/chat/board/feature.h"
+#include "slack/chat/feature.h"
 #include "tests/node/replica/workspace.h"
 
 namespace tests::board_faults {

@@ -7,7 +7,7 @@
 #include "node/state/export.h"
 #include "simulation/run/run.h"
 #include "slack/incident/model/events.h"
-#include "slack/incident/replay/rows.h"
+#include "slack/models/rows.h"
 
 namespace simulation {
 namespace {

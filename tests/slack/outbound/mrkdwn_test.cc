@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "slack/text/json_writer.h"
+#include "slack/json/json_writer.h"
 #include "slack/text/utf8.h"
 
 namespace slack {

@@ -1,9 +1,9 @@
 // Alerts in a cluster whose peers reach each other.
 #include <fstream>
 
-#include "slack/incident/alerts/intake.h"
-#include "slack/incident/alerts/storm.h"
-#include "slack/incident/alerts/unmatched.h"
+#include "slack/alerts/intake.h"
+#include "slack/alerts/storm.h"
+#include "slack/alerts/unmatched.h"
 #include "tests/node/replica/alerts/desk.h"
 #include "tests/support/places.h"
 

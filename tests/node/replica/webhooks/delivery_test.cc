@@ -4,8 +4,8 @@
 
 #include <set>
 
-#include "slack/incident/feature.h"
-#include "slack/incident/webhooks/feature.h"
+#include "slack/chat/feature.h"
+#include "slack/webhooks/feature.h"
 #include "tests/node/replica/webhooks/receiver.h"
 #include "tests/support/store_view.h"
 

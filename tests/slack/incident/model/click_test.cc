@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "slack/incident/change/apply.h"
-#include "slack/incident/front/respond.h"
+#include "slack/incident/respond.h"
 #include "tests/slack/incident/channel.h"
 
 namespace slack::incident {

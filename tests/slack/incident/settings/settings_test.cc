@@ -1,5 +1,5 @@
 #include "slack/incident/settings/settings.h"
-#include "slack/incident/config_keys.h"
+#include "slack/config_keys.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,0 +1,145 @@
+#include "slack/alerts/feature.h"
+
+#include <array>
+#include <nlohmann/json.hpp>
+
+#include "slack/alerts/intake.h"
+#include "slack/alerts/reconcile.h"
+#include "slack/alerts/unmatched.h"
+#include "slack/incident/links/merge_queue.h"
+#include "slack/incident/settings/store.h"
+#include "slack/incident/vocabulary/alert_source.h"
+#include "slack/work/key_scan.h"
+
+namespace slack::incident::alerts {
+namespace {
+
+constexpr std::string_view kAlertmanagerPath = "/api/v1/alerts/alertmanager";
+constexpr std::string_view kGrafanaPath = "/api/v1/alerts/grafana";
+constexpr std::size_t kAlertBodyBytesMax = 1 << 20;  // 200 alerts of 5 KiB.
+constexpr std::size_t kRepairsWaitingMax = 2000;     // Beyond this, the log waits.
+
+// Indexed by IntakeAction.
+constexpr std::array<std::string_view, 6> kIntakeActionNames{"ignored", "unmatched", "repeated",
+                                                             "updated", "capped",    "opened"};
+
+class AlertFeature final : public Feature {
+ public:
+  [[nodiscard]] Manifest manifest() const override {
+    return {
+        .name = "alerts",
+        .routes = {{"POST", kAlertmanagerPath, Access::kAlerts, "Receive alerts from Alertmanager",
+                    kAlertBodyBytesMax},
+                   {"POST", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana",
+                    kAlertBodyBytesMax},
+                   {"PUT", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana",
+                    kAlertBodyBytesMax}},
+        .key_prefixes = {kGroupKeyPrefix, kUnmatchedKey, kChannelKeyPrefix},
+        .initial_rows = 10'000,  // As for boards.
+        .counters = {
+            {"alert_deliveries", "Deliveries of alerts that were accepted."},
+            {"alert_deliveries_invalid", "Deliveries of alerts that had an invalid body."},
+            {"alert_deliveries_ignored", "Deliveries in which rules ignored every alert."},
+            {"alert_deliveries_capped", "Deliveries that went to the summary of an alert storm."},
+            {"alert_incidents_opened", "Incidents that alerts opened."},
+            {"alert_incidents_merged", "Duplicate incidents of an alert group that were merged."},
+            {"alerts_fired", "Firing alerts that were put on a timeline."},
+            {"alerts_resolved", "Resolved alerts that were put on a timeline."}}};
+  }
+
+  void start(FeatureContext& context) override { context_ = &context; }
+
+  void serve(const RouteRequest& request, const Respond& respond) override {
+    const auto payload = parse_payload(request.body);
+    if (!payload) {
+      context_->count("alert_deliveries_invalid");
+      return respond(error_response(400, payload.error().message));
+    }
+    const auto rules = read_rules();
+    if (!rules) return respond(error_response(503, rules.error().message));
+    Settings settings = settings_.get(*context_);
+    settings.declare = {};  // The permission restricts people.
+    const std::string actor(request.route.path == kGrafanaPath ? kGrafanaActor
+                                                               : kAlertmanagerActor);
+    const auto receipt = receive({*context_, settings, *rules, actor}, *payload);
+    if (!receipt) return respond(error_response(503, receipt.error().message));
+    context_->count("alert_deliveries");
+    if (receipt->action == IntakeAction::kIgnored) context_->count("alert_deliveries_ignored");
+    respond(json_response(
+        {{"action", kIntakeActionNames.at(static_cast<std::size_t>(receipt->action))},
+         {"incident", receipt->incident ? nlohmann::json(receipt->incident->name()) : nullptr}}));
+  }
+
+  bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
+    if (repairs_.size() >= kRepairsWaitingMax) return false;
+    if (!key.starts_with(kChannelKeyPrefix)) {
+      schedule(std::string(key), row);
+      return true;
+    }
+    const auto id = ChannelId::from_key(key);
+    if (!id || !id->is_placeholder()) return true;
+    const auto document = context.document(std::string(key));
+    const crdt::Leaf* group = document ? (*document)->winner(kGroupPath) : nullptr;
+    if (group == nullptr || !group->value.starts_with(kGroupKeyPrefix)) return true;
+    schedule(group->value, row);
+    schedule(std::string(key), row);
+    return true;
+  }
+
+  [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
+    std::optional<std::uint64_t> oldest;
+    for (const auto& [key, row] : repairs_) oldest = std::min(oldest.value_or(row), row);
+    return oldest;
+  }
+
+  // Does one repair at a time, so that requests do not wait.
+  std::optional<crdt::Instant> tick(FeatureContext& context) override {
+    const crdt::Instant now = context.now().steady;
+    if (!due_.empty() && due_.begin()->first <= now) {
+      const auto next = repairs_.extract(due_.extract(due_.begin()).mapped());
+      repair(next.key(), next.mapped());
+    }
+    if (due_.empty()) return std::nullopt;
+    return std::max<crdt::Instant>(due_.begin()->first, now + kSlicePause);
+  }
+
+ private:
+  // Invalid rules, which an older peer may have accepted, must not keep alerts out.
+  crdt::Result<Rules> read_rules() {
+    const auto document = context_->document("config/" + std::string(kRulesKey));
+    if (!document) return document.error();
+    auto rules = parse_rules(config_value(**document));
+    if (rules) return rules;
+    context_->warn("ignored the invalid config key " + std::string(kRulesKey) + ": " +
+                   rules.error().message);
+    return Rules{};
+  }
+
+  // As in MergeQueue, the owner goes first, and the others normally find nothing left to do.
+  void schedule(const std::string& key, std::uint64_t row) {
+    if (!repairs_.emplace(key, row).second) return;
+    const bool waits = key != kUnmatchedKey && !context_->owns(key);
+    due_.emplace(context_->now().steady + (waits ? MergeQueue::kOwnerWait : kSlicePause), key);
+  }
+
+  void repair(const std::string& key, std::uint64_t row) {
+    if (key == kUnmatchedKey) {
+      for (const std::string& group : groups_with_unmatched(*context_)) schedule(group, row);
+    } else if (key.starts_with(kGroupKeyPrefix)) {
+      reconcile_group(*context_, settings_.get(*context_), key);
+    } else if (const auto id = ChannelId::from_key(key)) {
+      follow_merges(*context_, *id);
+    }
+  }
+
+  FeatureContext* context_ = nullptr;
+  SettingsCache settings_;
+  std::map<std::string, std::uint64_t> repairs_;   // By document key: the log row that asked.
+  std::multimap<crdt::Instant, std::string> due_;  // The same keys, by time.
+};
+
+}  // namespace
+
+std::unique_ptr<Feature> make_alert_feature() { return std::make_unique<AlertFeature>(); }
+
+}  // namespace slack::incident::alerts

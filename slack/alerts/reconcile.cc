@@ -1,0 +1,91 @@
+#include "slack/alerts/reconcile.h"
+
+#include "slack/alerts/episodes.h"
+#include "slack/alerts/unmatched.h"
+#include "slack/incident/links/links.h"
+#include "slack/incident/links/merge.h"
+#include "slack/incident/model/incident.h"
+
+namespace slack::incident::alerts {
+namespace {
+
+// The smaller name remains, so peers that merge in different orders make no cycle.
+bool merge_one_pair(FeatureContext& context, const Group& group) {
+  for (const Episode& target : group.episodes) {
+    for (const Episode& source : group.episodes) {
+      if (target.incident >= source.incident || !are_duplicates(target, source)) continue;
+      merge_incidents(context, {target.incident, source.incident}, Differences::kBecomeConflicts);
+      context.count("alert_incidents_merged");
+      return true;
+    }
+  }
+  return false;
+}
+
+std::vector<Ending> recorded_endings(const Group& group) {
+  std::vector<Ending> endings;
+  for (const Episode& episode : group.episodes) {
+    for (const auto& [id, firing] : episode.firings) {
+      if (firing.end) endings.push_back({id, *firing.end});
+    }
+  }
+  return endings;
+}
+
+// Among links of the lowest rank, the smaller name is used.
+void link_channel_to(FeatureContext& context, const std::string& channel, const ChannelId& source,
+                     const ChannelId& target) {
+  context.update(std::string(kLinkKeyPrefix) + channel, {}, [&](crdt::Edit& edit) {
+    for (const crdt::Leaf& link : edit.document().leaves()) {
+      const std::string path = link.path.substr(0, link.path.find('/') + 1) + target.name();
+      if (ChannelId::from_key(link.path) != source || !edit.document().at(path).empty()) continue;
+      edit.write_ranked(path, "", crdt::kLowestRank, edit.stamp());
+    }
+  });
+}
+
+void forget_sources(FeatureContext& context, const crdt::Document& document,
+                    crdt::WallTime before) {
+  for (const ChannelId& source : sources_of(document)) {
+    if (context.horizon().of(source.incident_key()) >= before) continue;
+    context.update(std::string(crdt::kHorizonKey), context.now().wall, [&](crdt::Edit& edit) {
+      crdt::move_horizon_of(edit, source.incident_key(), before);
+    });
+  }
+}
+
+}  // namespace
+
+void reconcile_group(FeatureContext& context, const Settings& settings, const std::string& key) {
+  auto group = load_group(context, key);
+  if (!group || group->episodes.empty()) return;
+  for (std::size_t left = group->episodes.size(); left > 1 && merge_one_pair(context, *group);
+       --left) {
+    group = load_group(context, key);
+    if (!group || group->episodes.empty()) return;
+  }
+  Recorder recorder(context, settings, group->episodes.back().record.actor, *group);
+  for (const Ending& ending : recorded_endings(*group)) recorder.end(ending);
+  apply_unmatched(context, recorder);
+  if (!recorder.finish()) context.warn("could not note the resolution of an alert");
+}
+
+void follow_merges(FeatureContext& context, const ChannelId& id) {
+  const auto document = context.copy_of(id.incident_key());
+  if (!document) return;
+  const auto& forgotten = context.horizon().documents();
+  if (const auto cutoff = forgotten.find(id.incident_key()); cutoff != forgotten.end()) {
+    forget_sources(context, *document, cutoff->second);
+  }
+  const Incident incident = read_incident(*document, id);
+  if (!incident.merged_into) return;
+  const auto remaining = load_episode(context, id);
+  if (!remaining || !*remaining || !(*remaining)->declared) return;
+  const ChannelId& target = (*remaining)->incident;
+  absorb(context, id, target);
+  if (incident.channel && target < id) {
+    link_channel_to(context, incident.channel->channel, id, target);
+  }
+}
+
+}  // namespace slack::incident::alerts

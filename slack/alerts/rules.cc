@@ -1,0 +1,172 @@
+#include "slack/alerts/rules.h"
+
+#include <algorithm>
+
+#include "slack/inbound/slash_command.h"
+#include "slack/incident/grammar/command.h"
+#include "slack/json/json_reader.h"
+#include "slack/json/value_reader.h"
+#include "slack/text/ascii.h"
+#include "slack/text/unicode.h"
+#include "slack/text/utf8.h"
+
+namespace slack::incident::alerts {
+namespace {
+
+constexpr std::size_t kRulesMax = 100;  // About as many as fit in a config value.
+constexpr std::size_t kPatternsMax = 50;
+constexpr std::size_t kPatternCharsMax = 200;
+constexpr std::size_t kRuleRolesMax = 10;
+constexpr std::int64_t kStormIncidentsMax = 1000;
+constexpr std::int64_t kStormMinutesMax = std::int64_t{24} * 60;
+
+// Positions in the list of severities, for the label values that are in common use.
+constexpr std::pair<std::string_view, std::size_t> kSeverityWords[] = {
+    {"critical", 0}, {"crit", 0},  {"emergency", 0}, {"fatal", 0},    {"disaster", 0},
+    {"page", 0},     {"p0", 0},    {"p1", 0},        {"sev0", 0},     {"error", 1},
+    {"high", 1},     {"major", 1}, {"p2", 1},        {"warning", 2},  {"warn", 2},
+    {"medium", 2},   {"minor", 2}, {"p3", 2},        {"moderate", 2}, {"info", 3},
+    {"low", 3},      {"none", 3},  {"notice", 3},    {"ticket", 3},   {"p4", 3},
+    {"p5", 3}};
+
+bool matches_pattern(std::string_view pattern, std::string_view value) {
+  std::size_t star = pattern.find('*');
+  if (star == std::string_view::npos) return pattern == value;
+  if (!value.starts_with(pattern.substr(0, star))) return false;
+  value.remove_prefix(star);
+  pattern.remove_prefix(star + 1);
+  while ((star = pattern.find('*')) != std::string_view::npos) {
+    const std::size_t at = value.find(pattern.substr(0, star));
+    if (at == std::string_view::npos) return false;
+    value.remove_prefix(at + star);
+    pattern.remove_prefix(star + 1);
+  }
+  return value.ends_with(pattern);
+}
+
+bool matches_rule(const Rule& rule, const Labels& labels) {
+  return std::ranges::all_of(rule.match, [&](const auto& condition) {
+    const std::string value = to_lower(label_value(labels, condition.first));
+    return std::ranges::any_of(condition.second, [&](const std::string& pattern) {
+      return value.empty() ? pattern.empty() : matches_pattern(pattern, value);
+    });
+  });
+}
+
+std::vector<std::string> keys_of(const ValueReader& object) {
+  std::vector<std::string> keys;
+  if (object.json().is_object()) {
+    for (const auto& item : object.json().items()) keys.push_back(item.key());
+  } else if (object.present()) {
+    object.fail("expected an object");
+  }
+  return keys;
+}
+
+std::vector<std::string> read_patterns(const ValueReader& value) {
+  const auto read = [](const ValueReader& item) {
+    return item.json().is_boolean() ? item.json().dump() : to_lower(item.text(0, kPatternCharsMax));
+  };
+  if (!value.json().is_array()) return {read(value)};
+  std::vector<std::string> patterns;
+  for (const ValueReader& item : value.items(1, kPatternsMax)) patterns.push_back(read(item));
+  return patterns;
+}
+
+void read_people(const ValueReader& item, Rule& rule) {
+  constexpr std::string_view kPerson = R"(the id of a user or a user group, such as "U012AB3CD")";
+  if (item["lead"].present()) rule.lead = item["lead"].id("UWS", kPerson);
+  for (const std::string& key : keys_of(item["roles"])) {
+    const ValueReader holder = item["roles"][key];
+    const std::string role = casefold(trim(key));
+    if (role.empty() || utf8_length(role) > kRoleCharsMax || role.find('/') != std::string::npos) {
+      holder.fail("a role's name has 1 to " + std::to_string(kRoleCharsMax) +
+                  " characters and no slash");
+    }
+    if (role == "lead") holder.fail(R"(put "lead" beside "roles", not in it)");
+    rule.roles[role] = holder.id("UWS", kPerson);
+  }
+  if (rule.roles.size() > kRuleRolesMax) {
+    item["roles"].fail("a rule has at most " + std::to_string(kRuleRolesMax) + " roles");
+  }
+}
+
+Rule read_rule(const ValueReader& item) {
+  if (!item.present()) item.fail("expected an object");
+  item.expect_keys(
+      {"ignore", "lead", "match", "playbook", "private", "roles", "severity", "workspace"});
+  Rule rule;
+  for (const std::string& label : keys_of(item["match"])) {
+    rule.match[std::string(trim(label))] = read_patterns(item["match"][label]);
+  }
+  rule.ignore = item["ignore"].present() && item["ignore"].boolean();
+  rule.is_private = item["private"].present() && item["private"].boolean();
+  if (item["severity"].present()) rule.severity = to_lower(item["severity"].text(1, 16));
+  if (const ValueReader playbook = item["playbook"]; playbook.present()) {
+    rule.playbook = to_lower(playbook.text(1, kPatternCharsMax));
+    if (!is_setting_name(rule.playbook)) playbook.fail(kSettingNameRule);
+  }
+  if (item["workspace"].present()) {
+    rule.workspace = item["workspace"].id("T", R"(a workspace's id, such as "T012AB3CD")");
+  }
+  read_people(item, rule);
+  const bool has_user =
+      is_user_id(rule.lead) ||
+      std::ranges::any_of(rule.roles, [](const auto& role) { return is_user_id(role.second); });
+  if (rule.is_private && !has_user) {
+    item["private"].fail(R"(nobody could see the incident; name a user in "lead" or "roles")");
+  }
+  return rule;
+}
+
+}  // namespace
+
+const Rule& Rules::rule_for(const Labels& labels) const {
+  static const Rule kDefault;
+  const auto found =
+      std::ranges::find_if(rules, [&](const Rule& rule) { return matches_rule(rule, labels); });
+  return found == rules.end() ? kDefault : *found;
+}
+
+crdt::Result<Rules> parse_rules(std::string_view json) {
+  const auto parsed = parse_json(json);
+  if (!parsed) return crdt::Error("$: expected JSON");
+  std::optional<crdt::Error> error;
+  const ValueReader root(*parsed, error);
+  root.expect_keys({"rules", "storm"});
+  Rules rules;
+  if (root["rules"].present()) {
+    for (const ValueReader& item : root["rules"].items(0, kRulesMax)) {
+      rules.rules.push_back(read_rule(item));
+    }
+  }
+  root["storm"].expect_keys({"max_incidents", "minutes"});
+  if (const ValueReader count = root["storm"]["max_incidents"]; count.present()) {
+    rules.storm.incidents = static_cast<std::size_t>(count.integer(1, kStormIncidentsMax));
+  }
+  if (const ValueReader minutes = root["storm"]["minutes"]; minutes.present()) {
+    rules.storm.period = std::chrono::minutes(minutes.integer(1, kStormMinutesMax));
+  }
+  if (error) return *error;
+  return rules;
+}
+
+const Severity* find_severity(const Settings& settings, std::string_view word) {
+  const auto found = std::ranges::find_if(settings.severities, [&](const Severity& severity) {
+    return severity.name == word || to_lower(severity.label) == word;
+  });
+  return found == settings.severities.end() ? nullptr : &*found;
+}
+
+const Severity* severity_for(const Settings& settings, const Rule& rule, const Labels& labels) {
+  if (const Severity* chosen = find_severity(settings, rule.severity)) return chosen;
+  const std::string word = to_lower(label_value(labels, "severity"));
+  if (const Severity* named = find_severity(settings, word)) return named;
+  for (const auto& [known, position] : kSeverityWords) {
+    if (known != word) continue;
+    return &settings.severities.at(std::min(position, settings.severities.size() - 1));
+  }
+  return nullptr;
+}
+
+}  // namespace slack::incident::alerts

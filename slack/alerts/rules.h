@@ -1,0 +1,53 @@
+// The operator's rules for alerts, from replicated config. See docs/alerts.md.
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/alerts/payload.h"
+#include "slack/incident/model/channel_key.h"
+#include "slack/incident/settings/settings.h"
+
+namespace slack::incident::alerts {
+
+inline constexpr std::string_view kRulesKey = "incident/alerts";
+
+struct Rule {
+  // By label: patterns in lower case, one of which must match. "*" stands for any text.
+  std::map<std::string, std::vector<std::string>> match;
+  bool ignore = false;
+  std::string severity;  // A name or a label, in lower case. Empty leaves it to the alert.
+  std::string playbook;
+  std::string lead;
+  std::map<std::string, std::string> roles;  // Users by role.
+  std::string workspace{kDefaultWorkspace};
+  bool is_private = false;
+};
+
+// Alerts open at most `incidents` incidents in any `period`.
+struct StormLimit {
+  std::size_t incidents = 10;
+  std::chrono::minutes period{10};
+};
+
+struct Rules {
+  std::vector<Rule> rules;
+  StormLimit storm;
+
+  // Returns the first rule that matches, or the default rule.
+  [[nodiscard]] const Rule& rule_for(const Labels& labels) const;
+};
+
+// An error starts with the JSON path of the invalid value.
+[[nodiscard]] crdt::Result<Rules> parse_rules(std::string_view json);
+
+// Returns the severity that has this name or label, or nullptr.
+[[nodiscard]] const Severity* find_severity(const Settings& settings, std::string_view word);
+// Returns the rule's severity, or else the one for the alert's "severity" label, or nullptr.
+[[nodiscard]] const Severity* severity_for(const Settings& settings, const Rule& rule,
+                                           const Labels& labels);
+
+}  // namespace slack::incident::alerts

@@ -1,0 +1,95 @@
+#include "slack/api/index/summary.h"
+
+#include <algorithm>
+#include <bit>
+
+#include "crdt/types/handled_set.h"
+#include "slack/incident/model/tasks.h"
+#include "slack/incident/view/phrases.h"
+
+namespace slack::incident {
+namespace {
+
+void summarize_tasks(const crdt::Document& document, const StatusSet& statuses,
+                     IncidentSummary& summary) {
+  const TaskList list = read_tasks(document);
+  const Task* first = nullptr;
+  for (const Task& task : list.tasks) {
+    if (task.removed) continue;
+    ++summary.total_tasks;
+    if (task.open(statuses)) ++summary.open_tasks;
+    if (first == nullptr || task.core < first->core) first = &task;
+  }
+  if (first == nullptr) return;
+  summary.state = IncidentState::kUndeclared;
+  summary.started = crdt::WallTime(first->core.created);
+  summary.title = excerpt(first->markup());
+}
+
+}  // namespace
+
+bool IncidentSummary::has_participant(std::string_view user) const {
+  for (std::string_view rest = participants; !rest.empty();) {
+    const std::string_view one = rest.substr(0, rest.find(' '));
+    if (one == user) return true;
+    rest.remove_prefix(std::min(one.size() + 1, rest.size()));
+  }
+  return false;
+}
+
+IncidentSummary summarize(const ChannelId& id, const crdt::Document& document,
+                          const crdt::Document& notices, const StatusSet& statuses) {
+  const Incident incident = read_incident(document, id);
+  IncidentSummary summary;
+  summary.privacy = privacy_of(document, incident, notices);
+  summary.installation = incident.channel.value_or(id).installation;
+  if (incident.channel) summary.channel = incident.channel->channel;
+  summary.channel_name = read_field(document, kChannelNamePath).value();
+  for (const std::string& user : participants_of(document, incident)) {
+    // Release 0.1.0 stored typed names as assignees.
+    if (user.find(' ') == std::string::npos) summary.participants.append(user).append(" ");
+  }
+  summarize_tasks(document, statuses, summary);
+  summary.conflicts = static_cast<std::uint32_t>(open_conflicts(document).size());
+  if (incident.declared) {
+    summary.state = incident.resolved() ? IncidentState::kResolved : IncidentState::kOpen;
+    summary.started = incident.declared_at;
+    if (incident.resolved()) summary.resolved = incident.phase.time();
+    if (!incident.title.value().empty()) summary.title = incident.title.value();
+    summary.phase = incident.phase_name();
+    summary.severity = incident.severity.value();
+    summary.lead = incident.lead.value();
+  }
+  summary.updated =
+      std::max({summary.started, summary.resolved, time_of(crdt::last_handled(document))});
+  if (incident.merged_into) summary.state = IncidentState::kHidden;
+  return summary;
+}
+
+std::vector<Conflict> open_conflicts(const crdt::Document& document) {
+  std::vector<Conflict> conflicts = find_conflicts(document);
+  std::erase_if(conflicts, [&](const Conflict& conflict) {
+    if (conflict.id.task.empty()) return false;
+    const auto task = find_task(document, conflict.id.task);
+    return !task || task->removed;
+  });
+  return conflicts;
+}
+
+bool may_see(const Caller& caller, const IncidentSummary& summary, const AppSettings& settings) {
+  if (caller.role == Role::kOperator) return true;
+  if (caller.role == Role::kResponder && summary.has_participant(caller.actor())) return true;
+  if (summary.privacy != Privacy::kPublic || caller.guest) return false;
+  if (caller.user.empty()) return true;
+  if (summary.installation == kDefaultWorkspace) return serves_one_workspace(settings);
+  return summary.installation == caller.team || summary.installation == caller.enterprise;
+}
+
+crdt::Result<std::uint64_t> incident_version(FeatureContext& context, const ChannelId& id) {
+  const auto own = context.version(id.incident_key());
+  const auto notices = context.version(id.notice_key());
+  if (!own || !notices) return own ? notices.error() : own.error();
+  return *own ^ std::rotl(*notices, 1);
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,64 @@
+// What a list shows of an incident, and who may see it.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <tuple>
+
+#include "slack/feature/caller.h"
+#include "slack/incident/model/audience.h"
+#include "slack/incident/settings/settings.h"
+
+namespace slack::incident {
+
+enum class IncidentState {
+  kHidden,  // Empty, or merged into another incident.
+  kOpen,
+  kResolved,
+  kUndeclared,  // A channel that has only tasks.
+};
+
+struct IncidentSummary {
+  IncidentState state = IncidentState::kHidden;
+  Privacy privacy = Privacy::kUnknown;
+  std::string installation;  // Of its channel, or else the one in its name.
+  std::string channel;       // Empty until the channel exists.
+  std::string channel_name;
+  std::string title;  // Markup. Falls back to the first task's text.
+  std::string phase;
+  std::string severity;
+  std::string lead;
+  std::string participants;  // Each is followed by a space.
+  crdt::WallTime started;
+  crdt::WallTime resolved;
+  crdt::WallTime updated;
+  std::uint32_t open_tasks = 0;
+  std::uint32_t total_tasks = 0;
+  std::uint32_t conflicts = 0;
+
+  static auto fields(auto& self) {
+    return std::tie(self.state, self.privacy, self.installation, self.channel, self.channel_name,
+                    self.title, self.phase, self.severity, self.lead, self.participants,
+                    self.started, self.resolved, self.updated, self.open_tasks, self.total_tasks,
+                    self.conflicts);
+  }
+
+  [[nodiscard]] bool has_participant(std::string_view user) const;
+};
+
+[[nodiscard]] IncidentSummary summarize(const ChannelId& id, const crdt::Document& document,
+                                        const crdt::Document& notices, const StatusSet& statuses);
+
+// The conflicts that users should settle: those of the incident and of tasks that are not removed.
+[[nodiscard]] std::vector<Conflict> open_conflicts(const crdt::Document& document);
+
+// See docs/access.md.
+[[nodiscard]] bool may_see(const Caller& caller, const IncidentSummary& summary,
+                           const AppSettings& settings);
+
+// Changes whenever one of the incident's documents does, and is equal on peers that agree.
+[[nodiscard]] crdt::Result<std::uint64_t> incident_version(FeatureContext& context,
+                                                           const ChannelId& id);
+
+}  // namespace slack::incident

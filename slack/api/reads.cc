@@ -1,0 +1,124 @@
+#include "slack/api/reads.h"
+
+#include "slack/api/inputs.h"
+#include "slack/api/render.h"
+#include "slack/incident/fold/rewind.h"
+#include "slack/incident/settings/store.h"
+#include "slack/incident/view/postmortem.h"
+#include "slack/text/calendar.h"
+#include "slack/text/unicode.h"
+
+namespace slack::incident {
+namespace {
+
+constexpr std::size_t kPeopleReadMax = 5'000;  // A few milliseconds of work.
+constexpr std::size_t kPeopleListedMax = 50;
+
+}  // namespace
+
+RouteResponse get_incident(const ApiRequest& call) {
+  const Inputs in(call, Inputs::Source::kQuery, {"at"});
+  const auto at = Inputs::time(in["at"]);
+  if (auto refusal = in.refusal()) return *refusal;
+  auto incident = open_incident(call);
+  if (!incident) return incident.error();
+  if (at) {
+    const auto history = history_for(call, *incident);
+    if (!history) return history.error();
+    if (const auto start = history_start(call.context, incident->id, *history); *at < start) {
+      return error_response(422, "the history begins at " + timestamp_text(start));
+    }
+    const crdt::WallTime started = incident->summary.started;
+    incident->document = rewind(incident->document, *history, *at);
+    incident->summary =
+        summarize(incident->id, incident->document, incident->notices, call.settings.statuses);
+    incident->summary.started = started;
+    incident->summary.updated = std::min(incident->summary.updated, *at);
+    incident->summary.conflicts = 0;
+  }
+  return json_response(Renderer(call.context, call.settings).incident(*incident, at));
+}
+
+RouteResponse get_tasks(const ApiRequest& call) {
+  const auto incident = open_incident(call);
+  if (!incident) return incident.error();
+  return json_response(
+      {{"tasks", Renderer(call.context, call.settings).incident(*incident)["tasks"]}});
+}
+
+RouteResponse get_timeline(const ApiRequest& call) {
+  const auto loaded = open_incident(call);
+  if (!loaded) return loaded.error();
+  const auto history = history_for(call, *loaded);
+  if (!history) return history.error();
+  const Incident incident = read_incident(loaded->document, loaded->id);
+  const TaskList tasks = read_tasks(loaded->document);
+  Renderer render(call.context, call.settings);
+  nlohmann::json timeline = nlohmann::json::array();
+  for (const Moment& moment : moments_of({loaded->document, incident, *history},
+                                         {call.settings, task_lookup(tasks), kTextCharsMax})) {
+    timeline.push_back({{"at", timestamp_text(moment.time)},
+                        {"text", render.text(moment.text)},
+                        {"type", name_of(moment.type)},
+                        {"actor", render.person(moment.actor)}});
+  }
+  return json_response({{"timeline", std::move(timeline)}});
+}
+
+RouteResponse get_postmortem(const ApiRequest& call) {
+  const Inputs in(call, Inputs::Source::kQuery, {"format"});
+  const std::string format = Inputs::one_of(in["format"], {"md", "json"}).value_or("md");
+  if (auto refusal = in.refusal()) return *refusal;
+  const auto loaded = open_incident(call);
+  if (!loaded) return loaded.error();
+  const auto history = history_for(call, *loaded);
+  if (!history) return history.error();
+  const Incident incident = read_incident(loaded->document, loaded->id);
+  Renderer render(call.context, call.settings);
+  const PostmortemSource source{{loaded->document, incident, *history},
+                                call.settings,
+                                call.context.slack_time(),
+                                render.names_in(loaded->summary)};
+  const std::string file = "postmortem-" + timestamp_text(loaded->summary.started).substr(0, 10) +
+                           '-' + loaded->id.channel + '.' + format;
+  const bool json = format == "json";
+  return {200,
+          json ? "application/json" : "text/markdown; charset=utf-8",
+          json ? postmortem_json(source) : postmortem_markdown(source),
+          {{"Content-Disposition", "attachment; filename=\"" + file + '"'}}};
+}
+
+RouteResponse get_settings(const ApiRequest& call) {
+  nlohmann::json out = {{"phases", kPhases}, {"playbooks", nlohmann::json::array()}};
+  for (const Status& status : call.settings.statuses.all()) {
+    out["statuses"].push_back({{"name", status.name}, {"finished", status.finished}});
+  }
+  for (const Severity& severity : call.settings.severities) {
+    out["severities"].push_back({{"name", severity.name}, {"label", severity.label}});
+  }
+  for (const Playbook& playbook : read_playbooks(call.context))
+    out["playbooks"].push_back(playbook.name);
+  return json_response(out);
+}
+
+RouteResponse get_people(const ApiRequest& call) {
+  const Inputs in(call, Inputs::Source::kQuery, {"q"});
+  const std::string wanted = in["q"].present() ? casefold(in["q"].text(0, kTitleCharsMax)) : "";
+  if (auto refusal = in.refusal()) return *refusal;
+  const Caller& caller = call.request.caller;
+  nlohmann::json people = nlohmann::json::array();
+  for (const std::string& key :
+       call.context.document_keys(kPersonKeyPrefix, {}, caller.guest ? 0 : kPeopleReadMax)) {
+    const std::string id = key.substr(kPersonKeyPrefix.size());
+    const Person person = find_person(call.context, id).value_or(Person{});
+    const bool colleague = caller.user.empty() || person.installation == caller.team ||
+                           person.installation == caller.enterprise;
+    if (!colleague || person.name.empty()) continue;
+    if (casefold(person.name + ' ' + id).find(wanted) == std::string::npos) continue;
+    people.push_back({{"id", id}, {"name", person.name}});
+    if (people.size() == kPeopleListedMax) break;
+  }
+  return json_response({{"people", std::move(people)}});
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,163 @@
+#include "slack/api/render.h"
+
+#include "slack/incident/model/click.h"
+#include "slack/incident/model/notice_record.h"
+#include "slack/incident/view/phrases.h"
+#include "slack/text/calendar.h"
+
+namespace slack::incident {
+namespace {
+
+nlohmann::json text_or_null(std::string_view text) {
+  return text.empty() ? nlohmann::json() : nlohmann::json(text);
+}
+
+std::string field_version(const crdt::Document& document, const FieldId& id) {
+  return encode(version_of(document, id.path()));
+}
+
+std::string_view state_name(IncidentState state) {
+  if (state == IncidentState::kOpen) return "open";
+  return state == IncidentState::kResolved ? "resolved" : "undeclared";
+}
+
+}  // namespace
+
+std::string choice_of(const crdt::Leaf& leaf) { return encode(FieldVersion{leaf.dot}); }
+
+NameOf Renderer::names_in(const IncidentSummary& summary) {
+  names_.set(summary.channel, summary.channel_name);
+  return std::ref(names_);
+}
+
+std::string Renderer::text(std::string_view markup) {
+  std::string plain;
+  for (;;) {
+    const std::size_t end = markup.find('\n');
+    plain += to_named_text(markup.substr(0, end), std::ref(names_));
+    if (end == std::string_view::npos) return plain;
+    plain += '\n';
+    markup.remove_prefix(end + 1);
+  }
+}
+
+nlohmann::json Renderer::person(std::string_view id) {
+  if (id.empty()) return {};
+  const std::string_view name = id.starts_with('@') ? id.substr(1) : names_(id);
+  return {{"id", id}, {"name", name.empty() ? id : name}};
+}
+
+nlohmann::json Renderer::summary(std::string_view id, const IncidentSummary& summary) {
+  nlohmann::json out = {
+      {"id", id},
+      {"title", summary.title.empty() ? "Untitled incident" : text(summary.title)},
+      {"state", state_name(summary.state)},
+      {"phase", text_or_null(summary.phase)},
+      {"severity", nullptr},
+      {"lead", person(summary.lead)},
+      {"private", summary.privacy != Privacy::kPublic},
+      {"channel", nullptr},
+      {"started_at", timestamp_text(summary.started)},
+      {"resolved_at", nullptr},
+      {"updated_at", timestamp_text(summary.updated)},
+      {"open_tasks", summary.open_tasks},
+      {"total_tasks", summary.total_tasks},
+      {"conflict_count", summary.conflicts}};
+  if (!summary.severity.empty()) {
+    out["severity"] = {{"name", summary.severity},
+                       {"label", settings_.severity_label(summary.severity)}};
+  }
+  if (!summary.channel.empty()) {
+    out["channel"] = {{"id", summary.channel}, {"name", text_or_null(summary.channel_name)}};
+  }
+  if (summary.state == IncidentState::kResolved)
+    out["resolved_at"] = timestamp_text(summary.resolved);
+  return out;
+}
+
+nlohmann::json Renderer::task(const crdt::Document& document, const Task& task) {
+  const std::string id(task.id);
+  nlohmann::json assignees = nlohmann::json::array();
+  for (const std::string& user : task.assignees()) assignees.push_back(person(user));
+  return {{"id", id},
+          {"number", task.label()},
+          {"text", text(task.markup())},
+          {"status", task.status_name(settings_.statuses)},
+          {"finished", task.finished(settings_.statuses)},
+          {"removed", task.removed},
+          {"assignees", std::move(assignees)},
+          {"created_at", timestamp_text(crdt::WallTime(task.core.created))},
+          {"versions",
+           {{"text", field_version(document, {FieldKind::kText, id})},
+            {"status", field_version(document, {FieldKind::kStatus, id})}}}};
+}
+
+nlohmann::json Renderer::conflict(const crdt::Document& document, const Conflict& conflict) {
+  const FieldId& id = conflict.id;
+  std::vector<const crdt::Leaf*> leaves{conflict.field.shown};
+  leaves.insert(leaves.end(), conflict.field.rivals.begin(), conflict.field.rivals.end());
+  nlohmann::json values = nlohmann::json::array();
+  for (const crdt::Leaf* leaf : leaves) {
+    const std::string value = value_of(document, id, *leaf);
+    const bool literal = id.kind == FieldKind::kText || id.kind == FieldKind::kTitle ||
+                         id.kind == FieldKind::kStatus;
+    values.push_back({{"choice", choice_of(*leaf)},
+                      {"text", text(literal ? value : value_phrase(id, value, settings_))},
+                      {"by", person(leaf->stamp.author)},
+                      {"at", timestamp_text(time_of(leaf->rank))},
+                      {"shown", leaf == conflict.field.shown}});
+  }
+  const auto owner = id.task.empty() ? std::nullopt : find_task(document, id.task);
+  std::string label = text(field_phrase(id, owner ? owner->label() : ""));
+  if (owner) {
+    label += id.kind == FieldKind::kText     ? " text"
+             : id.kind == FieldKind::kStatus ? " status"
+                                             : " assignee";
+  }
+  return {{"field", id.path()},
+          {"label", std::move(label)},
+          {"task", text_or_null(id.task)},
+          {"version", field_version(document, id)},
+          {"values", std::move(values)}};
+}
+
+nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<crdt::WallTime> at) {
+  const crdt::Document& document = loaded.document;
+  const Incident incident = read_incident(document, loaded.id);
+  names_.set(loaded.summary.channel, loaded.summary.channel_name);
+  nlohmann::json out = summary(loaded.id.name(), loaded.summary);
+  out["version"] = version_text(loaded.version);
+  out["at"] = text_or_null(at ? timestamp_text(*at) : "");
+  out["declared_by"] = person(incident.declared_by);
+  out["channel_error"] =
+      text_or_null(incident.channel ? "" : read_field(loaded.notices, kRefusedPath).value());
+  out["latest_update"] = nullptr;
+  if (!incident.update.value().empty()) {
+    out["latest_update"] = {{"text", text(incident.update.value())},
+                            {"by", person(incident.update.shown->stamp.author)},
+                            {"at", timestamp_text(incident.update.time())}};
+  }
+  out["versions"] = {{"title", field_version(document, {FieldKind::kTitle})},
+                     {"severity", field_version(document, {FieldKind::kSeverity})},
+                     {"lead", field_version(document, {FieldKind::kLead})},
+                     {"phase", field_version(document, {FieldKind::kPhase})}};
+  for (const char* list : {"roles", "participants", "tasks", "conflicts"}) {
+    out[list] = nlohmann::json::array();
+  }
+  for (const auto& [role, user] : incident.roles) {
+    out["roles"].push_back({{"name", role}, {"person", person(user)}});
+  }
+  for (const std::string& user : participants_of(document, incident)) {
+    out["participants"].push_back(person(user));
+  }
+  const TaskList list = read_tasks(document);
+  for (const Task& one : list.tasks) {
+    if (!at || crdt::WallTime(one.core.created) <= *at) out["tasks"].push_back(task(document, one));
+  }
+  for (const Conflict& one : at ? std::vector<Conflict>() : open_conflicts(document)) {
+    out["conflicts"].push_back(conflict(document, one));
+  }
+  return out;
+}
+
+}  // namespace slack::incident

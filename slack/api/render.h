@@ -1,0 +1,41 @@
+// Incidents as the API's JSON. docs/openapi.yaml describes it. All text is plain.
+#pragma once
+
+#include <nlohmann/json.hpp>
+
+#include "slack/api/call.h"
+#include "slack/incident/model/tasks.h"
+#include "slack/outbound/markup.h"
+
+namespace slack::incident {
+
+class Renderer {
+ public:
+  // The arguments must outlive the renderer.
+  Renderer(FeatureContext& context, const Settings& settings)
+      : settings_(settings), names_(context) {}
+
+  [[nodiscard]] nlohmann::json summary(std::string_view id, const IncidentSummary& summary);
+  // Leaves out the tasks that were added after `at`.
+  [[nodiscard]] nlohmann::json incident(const LoadedIncident& loaded,
+                                        std::optional<crdt::WallTime> at = {});
+  [[nodiscard]] nlohmann::json task(const crdt::Document& document, const Task& task);
+  // Returns null for an empty id.
+  [[nodiscard]] nlohmann::json person(std::string_view id);
+  // Keeps line feeds.
+  [[nodiscard]] std::string text(std::string_view markup);
+
+  // Valid as long as the renderer. Also names the incident's channel.
+  [[nodiscard]] NameOf names_in(const IncidentSummary& summary);
+
+ private:
+  [[nodiscard]] nlohmann::json conflict(const crdt::Document& document, const Conflict& conflict);
+
+  const Settings& settings_;
+  NameCache names_;
+};
+
+// Identifies one of a conflict's values.
+[[nodiscard]] std::string choice_of(const crdt::Leaf& leaf);
+
+}  // namespace slack::incident

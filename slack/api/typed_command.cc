@@ -1,0 +1,70 @@
+#include "slack/api/typed_command.h"
+
+#include "slack/api/inputs.h"
+#include "slack/api/render.h"
+#include "slack/api/transaction.h"
+#include "slack/incident/change/apply.h"
+#include "slack/incident/respond.h"
+
+namespace slack::incident {
+namespace {
+
+// Returns why the API cannot run the command, or "".
+std::string why_not_runnable(const Command& command) {
+  if (const auto* ask = std::get_if<Ask>(&command)) {
+    std::string message = ask->message;
+    for (const Choice& choice : ask->choices) message.append("\n• ").append(choice.command);
+    return message;
+  }
+  const auto* declare = std::get_if<Declare>(&command);
+  const auto* show = std::get_if<Show>(&command);
+  const bool elsewhere =
+      (declare != nullptr && declare->place != Place::kHere) ||
+      (show != nullptr && (show->report == Report::kHealth || show->report == Report::kWebLink)) ||
+      std::holds_alternative<Export>(command) || std::holds_alternative<ShowPast>(command) ||
+      std::holds_alternative<ShowStats>(command) || std::holds_alternative<OpenForm>(command);
+  return elsewhere ? "This command works only in Slack." : "";
+}
+
+std::string plain_reply(const ApiRequest& call, const Message& message) {
+  Renderer render(call.context, call.settings);
+  std::string text;
+  for (const Block& block : message.blocks) {
+    if (!block.text.empty()) text.append(text.empty() ? "" : "\n").append(render.text(block.text));
+  }
+  return text;
+}
+
+}  // namespace
+
+RouteResponse post_command(const ApiRequest& call) {
+  const auto incident = open_incident(call);
+  if (!incident) return incident.error();
+  const Inputs in(call, Inputs::Source::kBody, {"text"});
+  SlashCommand sender;
+  sender.command = "/ir";
+  sender.text = markup_from_plain(Inputs::text(in.required("text"), kMarkupBytesMax).value_or(""));
+  if (auto refusal = in.refusal()) return *refusal;
+  std::optional<Message> answer;
+  ApiTransaction transaction(call);
+  const auto failure = transaction.run(*incident, [&](Draft& draft) {
+    const std::vector<Command> commands =
+        parse(sender.text, vocabulary_of(sender, draft.settings(), draft.document()));
+    if (std::string why = why_not_runnable(commands.front()); !why.empty())
+      draft.refuse({std::move(why)});
+    MessageBuilder out;
+    if (!draft.refusal() && write_answer(out, draft, commands.front(), sender))
+      answer = out.finish();
+    for (std::size_t i = 0; i < commands.size() && !draft.refusal(); ++i) {
+      apply_command(draft, commands[i], i);
+    }
+    return std::nullopt;
+  });
+  if (failure) return *failure;
+  const std::string reply = plain_reply(call, answer.value_or(transaction.reply()));
+  return transaction.finish(
+      json_response({{"reply", reply.empty() ? "That has already been done." : reply},
+                     {"changed", transaction.changed()}}));
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,124 @@
+#include "slack/chat/feature.h"
+
+#include <utility>
+
+#include "slack/alerts/feature.h"
+#include "slack/api/feature.h"
+#include "slack/chat/board/feature.h"
+#include "slack/chat/front/commands.h"
+#include "slack/chat/front/interactions.h"
+#include "slack/chat/front/message_events.h"
+#include "slack/chat/notify/feature.h"
+#include "slack/incident/links/links.h"
+#include "slack/models/feature.h"
+
+namespace slack::incident {
+namespace {
+
+class IncidentFeature final : public Feature {
+ public:
+  explicit IncidentFeature(std::shared_ptr<Shared> shared) : shared_(std::move(shared)) {}
+
+  // Operators may give the command any name, and board buttons have no common prefix.
+  [[nodiscard]] Manifest manifest() const override {
+    return {
+        .name = "incident",
+        .version = 2,
+        .commands = {{"", "Run this channel's incident", "declare TITLE | add TEXT | help"}},
+        .action_prefixes = {""},
+        .shortcuts = {{kAddTaskShortcut, "Add as task", "Make this message an incident task"},
+                      {kTimelineShortcut, "Add to timeline", "Put this message on the timeline"},
+                      {kDeclareShortcut, "Declare an incident", "Open an incident in a new channel",
+                       false}},
+        .events = {"app_home_opened", "app_mention", "channel_archive", "channel_id_changed",
+                   "channel_unarchive", "group_archive", "group_unarchive", "member_left_channel",
+                   "member_joined_channel", "message.channels", "message.groups", "pin_added",
+                   "pin_removed", "reaction_added", "reaction_removed"},
+        .bot_scopes = {"app_mentions:read", "channels:history", "channels:read", "chat:write",
+                       "commands", "files:write", "groups:history", "groups:read", "im:write",
+                       "pins:read", "reactions:read", "users:read"}};
+  }
+
+  void start(FeatureContext& context) override { services_.emplace(context, *shared_); }
+
+  [[nodiscard]] std::string document_key(const Request& request) const override {
+    if (const auto* command = std::get_if<SlashCommand>(&request)) return key_for(*command);
+    if (const auto* callback = std::get_if<EventCallback>(&request)) {
+      const auto event = read_channel_event(*callback);
+      return event ? key_for(event->sender) : "";
+    }
+    const auto sender = sender_of(request);
+    return sender ? key_for(*sender) : "";
+  }
+
+  [[nodiscard]] Outcome handle(FeatureContext& context, const Request& request,
+                               const std::string& key) override {
+    if (const auto* command = std::get_if<SlashCommand>(&request)) {
+      prepare_channel(context, *command, key);
+      Session session(*services_, *command, key);
+      return run_text(session, command->text);
+    }
+    if (const auto* callback = std::get_if<EventCallback>(&request)) {
+      const ChannelEvent event = read_channel_event(*callback).value();
+      if (event.type == "app_mention") prepare_channel(context, event.sender, key);
+      Session session(*services_, event.sender, key);
+      return handle_event(session, event);
+    }
+    Session session(*services_, sender_of(request).value(), key);
+    if (const auto* press = std::get_if<ButtonPress>(&request))
+      return handle_press(session, *press);
+    if (const auto* shortcut = std::get_if<Shortcut>(&request)) {
+      if (!shortcut->command.channel_id.empty()) mark_group_dm(context, shortcut->command, key);
+      return handle_shortcut(session, *shortcut);
+    }
+    return handle_submission(session, std::get<ViewSubmission>(request));
+  }
+
+ private:
+  // A request without a channel can only declare an incident in a new one.
+  std::string key_for(const SlashCommand& sender) const {
+    if (sender.channel_id.empty()) {
+      return ChannelId::placeholder(sender.installation(), sender.id).incident_key();
+    }
+    return find_incident(services_->context, sender.tenant(), sender.channel_id).incident_key();
+  }
+
+  // Only commands create links. Other requests can come from outsiders in a shared channel.
+  static void prepare_channel(FeatureContext& context, const SlashCommand& sender,
+                              const std::string& key) {
+    claim_channel(context, sender.tenant(), sender.channel_id);
+    mark_group_dm(context, sender, key);
+  }
+
+  // A group DM's id looks like a channel's.
+  static void mark_group_dm(FeatureContext& context, const SlashCommand& sender,
+                            const std::string& key) {
+    if (!sender.channel_name.starts_with("mpdm-")) return;
+    context.update(key, sender.signed_at, [](crdt::Edit& edit) {
+      if (edit.document().at(kDirectPath).empty()) edit.write(kDirectPath, "");
+    });
+  }
+
+  std::shared_ptr<Shared> shared_;
+  std::optional<Services> services_;
+};
+
+}  // namespace
+
+void add_features(Features& features) {
+  const auto shared = std::make_shared<Shared>();
+  features.push_back(std::make_unique<IncidentFeature>(shared));
+  features.push_back(make_api_feature());
+  features.push_back(make_board_feature());
+  features.push_back(make_notice_feature(shared));
+  auto models = std::make_unique<ModelFeature>();
+  shared->models = &models->models();
+  features.push_back(std::move(models));
+  features.push_back(alerts::make_alert_feature());
+}
+
+std::unique_ptr<Feature> make_feature() {
+  return std::make_unique<IncidentFeature>(std::make_shared<Shared>());
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,64 @@
+#include "slack/chat/front/commands.h"
+
+#include "slack/chat/front/look_back.h"
+#include "slack/chat/front/modals.h"
+#include "slack/chat/front/new_channel.h"
+#include "slack/chat/front/web_link.h"
+#include "slack/incident/respond.h"
+#include "slack/incident/view/settings_report.h"
+
+namespace slack::incident {
+namespace {
+
+Outcome start_export(Session& session, const Export& command) {
+  const SlashCommand& sender = session.sender();
+  if (session.document().empty()) return reply_with("This channel has nothing to export yet.");
+  const bool started =
+      session.services().exporter.start({session.situation().id, sender.installation(),
+                                         sender.user_id, command.format, session.late_reply()});
+  return reply_with(started ? "I'm preparing the postmortem and will send it to you in a DM."
+                            : "Too many exports are running. Please try again in a minute.");
+}
+
+// A mention has no trigger for a modal, but a button's press has.
+Outcome offer_form(const OpenForm& form, std::string_view command_name) {
+  MessageBuilder out;
+  out.line(form_alternative(form, command_name));
+  out.buttons({offer_command("Open the form", to_text(form))}, true);
+  return {.reply = out.finish()};
+}
+
+}  // namespace
+
+Outcome run_text(Session& session, std::string_view text, bool quiet) {
+  const SlashCommand& sender = session.sender();
+  const Situation& situation = session.situation();
+  const std::vector<Command> commands =
+      parse(text, vocabulary_of(sender, situation.settings, session.document()));
+  const Command& first = commands.front();
+  const bool calls_slack = session.services().shared.calls_slack;
+  if (const auto* declare = std::get_if<Declare>(&first);
+      declare && declare->place != Place::kHere) {
+    return declare_in_new_channel(session, *declare);
+  }
+  if (const auto* show = std::get_if<Show>(&first); show && show->report == Report::kHealth) {
+    MessageBuilder out;
+    write_health(out, session.context().cluster(), calls_slack);
+    return {.reply = out.finish()};
+  }
+  if (const auto* show = std::get_if<Show>(&first); show && show->report == Report::kWebLink) {
+    return offer_web_link(session);
+  }
+  if (const auto* form = std::get_if<OpenForm>(&first); form && calls_slack) {
+    return sender.trigger_id.empty() ? offer_form(*form, sender.command)
+                                     : open_form(session, *form, quiet);
+  }
+  if (const auto* command = std::get_if<Export>(&first); command && calls_slack) {
+    return start_export(session, *command);
+  }
+  if (const auto* past = std::get_if<ShowPast>(&first)) return show_past(session, *past);
+  if (const auto* stats = std::get_if<ShowStats>(&first)) return show_stats(session, *stats);
+  return command_outcome(sender, situation, session.edit(), commands);
+}
+
+}  // namespace slack::incident

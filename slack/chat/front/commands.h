@@ -1,0 +1,13 @@
+// Runs typed text, from a slash command, a mention or a button.
+#pragma once
+
+#include <string_view>
+
+#include "slack/chat/front/session.h"
+
+namespace slack::incident {
+
+// `quiet` leaves out the reply that only says a modal is opening.
+[[nodiscard]] Outcome run_text(Session& session, std::string_view text, bool quiet = false);
+
+}  // namespace slack::incident

@@ -1,0 +1,165 @@
+#include "slack/chat/front/interactions.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/chat/front/commands.h"
+#include "slack/chat/front/message_events.h"
+#include "slack/chat/front/modals.h"
+#include "slack/chat/notify/message_fetcher.h"
+#include "slack/incident/change/apply.h"
+#include "slack/incident/change/undo.h"
+#include "slack/incident/respond.h"
+#include "slack/json/json_reader.h"
+#include "slack/outbound/block_kit.h"
+#include "slack/outbound/block_limits.h"
+
+namespace slack::incident {
+namespace {
+
+// A task's buttons on the board have a command as their value. Its block says what it showed.
+std::optional<Press> press_of(const ButtonPress& press) {
+  const std::string& value = press.command.text;
+  if (value.starts_with('{')) return decode_press(value);
+  const auto seen = decode_seen(press.block_id);
+  if (!seen || value.empty() || press.command.channel_id.empty() ||
+      seen->task.size() > kSlackIdCharsMax) {
+    return std::nullopt;
+  }
+  if (value.starts_with("done ")) {
+    return Press{SetField{{FieldKind::kStatus, seen->task}, std::string(kDone), seen->status}};
+  }
+  if (value.starts_with("take ")) {
+    return Press{
+        SetField{{FieldKind::kAssignee, seen->task, press.command.user_id}, std::string(kOn)}};
+  }
+  return Press{RunText{value}};
+}
+
+Outcome set_field(Session& session, SetField set) {
+  // Another peer drew the button, and Slack can show it before this peer has the change.
+  if (is_ahead(session.document(), set)) {
+    Outcome outcome = reply_with(
+        "This peer has not received the change that you saw, so nothing was changed. Please press "
+        "again in a moment.");
+    outcome.defer = true;
+    return outcome;
+  }
+  if (set.field.kind == FieldKind::kLead && set.value == kMe) set.value = session.sender().user_id;
+  const bool done = set.field.kind == FieldKind::kStatus && set.value == kDone;
+  const bool take = set.field.kind == FieldKind::kAssignee && set.value == kOn;
+  return session.change(done   ? "done"
+                        : take ? "take"
+                               : "update",
+                        [&](Draft& draft) { apply_field(draft, set); });
+}
+
+Outcome act_on_press(Session& session, const Press& press) {
+  if (const auto* run = std::get_if<RunText>(&press.action))
+    return run_text(session, run->text, true);
+  if (const auto* set = std::get_if<SetField>(&press.action)) return set_field(session, *set);
+  if (const auto* undo = std::get_if<UndoRequest>(&press.action)) {
+    return session.change("undo", [&](Draft& draft) { undo_request(draft, *undo); });
+  }
+  return reply_with("OK, I left it as it is.");
+}
+
+// Buttons in a reply that is shown outside the incident's channel have to name it.
+void bind_buttons(Message& reply, const std::string& channel) {
+  for (Block& block : reply.blocks) {
+    for (Button& button : block.buttons) {
+      Press press = decode_press(button.value).value_or(Press{});
+      press.channel = channel;
+      button.value = encode(press);
+    }
+    std::erase_if(block.buttons,
+                  [](const Button& one) { return one.value.size() > kButtonValueCharsMax; });
+  }
+  std::erase_if(reply.blocks, [](const Block& block) {
+    return block.kind == BlockKind::kActions && block.buttons.empty();
+  });
+}
+
+// App Home has no place for an ephemeral message.
+void show_in_modal(Session& session, const ButtonPress& press, const Message& reply) {
+  const bool replaces = press.surface == Surface::kModal;
+  const nlohmann::json view = kit::modal("Incident", parse_json(to_json(reply.blocks)).value());
+  session.context().call_soon({press.command.installation(), replaces ? kUpdateView : kOpenView},
+                              json_text({{replaces ? "view_id" : "trigger_id",
+                                          replaces ? press.view_id : press.command.trigger_id},
+                                         {"view", view}}),
+                              [](const ApiOutcome&) {});
+}
+
+}  // namespace
+
+std::optional<SlashCommand> sender_of(const Request& request) {
+  SlashCommand sender = *command_in(request);
+  if (const auto* button = std::get_if<ButtonPress>(&request)) {
+    const auto press = press_of(*button);
+    if (!press) return std::nullopt;
+    if (!press->channel.empty()) sender.channel_id = press->channel;
+    const auto* run = std::get_if<RunText>(&press->action);
+    if (run != nullptr && run->answer != crdt::RequestId{}) sender.id = run->answer;
+    if (sender.channel_id.empty() && (run == nullptr || run->text != "declare"))
+      return std::nullopt;
+  } else if (const auto* submission = std::get_if<ViewSubmission>(&request)) {
+    const auto state = decode_form_state(submission->private_metadata);
+    if (submission->callback_id != kFormCallbackId || !state) return std::nullopt;
+    // In a shared channel, the payload can name the user's workspace instead of the app's.
+    sender.team_id = state->tenant.team;
+    sender.enterprise_id = state->tenant.enterprise;
+    sender.is_enterprise_install = state->tenant.organization_wide;
+    sender.channel_id = state->channel;
+  } else if (const auto* shortcut = std::get_if<Shortcut>(&request)) {
+    const bool on_message = !sender.channel_id.empty() && is_ts(shortcut->message.ts);
+    if (!on_message && shortcut->callback_id != kDeclareShortcut) return std::nullopt;
+  }
+  return sender;
+}
+
+Outcome handle_press(Session& session, const ButtonPress& button) {
+  const Press press = press_of(button).value();
+  const bool in_view = button.surface == Surface::kHome || button.surface == Surface::kModal;
+  session.from_home = in_view;
+  // A button in a DM outlives its user's membership.
+  const bool outsider =
+      !press.channel.empty() && session.document().winner(left_path(button.command.user_id));
+  Outcome outcome = outsider
+                        ? reply_with("You are no longer in that channel, so I changed nothing.")
+                        : act_on_press(session, press);
+  if (outcome.reply && !press.channel.empty()) bind_buttons(*outcome.reply, press.channel);
+  if (!in_view) {
+    // The board shows the result of its own buttons.
+    if (button.command.text.starts_with('{')) outcome.confirmation = false;
+    return outcome;
+  }
+  if (outcome.defer) return outcome;
+  if (outcome.changes())
+    session.services().home.publish(button.command.tenant(), button.command.user_id);
+  if (outcome.reply && (!outcome.confirmation || button.surface == Surface::kModal)) {
+    show_in_modal(session, button, *outcome.reply);
+  }
+  return outcome;
+}
+
+Outcome handle_submission(Session& session, const ViewSubmission& submission) {
+  const FormState state = decode_form_state(submission.private_metadata).value();
+  Outcome outcome = submit_form(session, state, read_form_values(submission.values_json));
+  if (state.from_home && outcome.body.empty()) {
+    session.services().home.publish(state.tenant, session.sender().user_id);
+  }
+  return outcome;
+}
+
+Outcome handle_shortcut(Session& session, const Shortcut& shortcut) {
+  if (shortcut.callback_id == kDeclareShortcut)
+    return open_form(session, {FormKind::kDeclare}, true);
+  if (shortcut.callback_id == kTimelineShortcut)
+    return pin_message(session, shortcut.message, true);
+  if (shortcut.callback_id != kAddTaskShortcut) return {};
+  return session.change("add", [&](Draft& draft) {
+    add_message_task(draft, session.sender().channel_id, shortcut.message);
+  });
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,24 @@
+// Handles buttons, modals and shortcuts.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "slack/chat/front/session.h"
+
+namespace slack::incident {
+
+inline constexpr std::string_view kAddTaskShortcut = "incident.add_task";
+inline constexpr std::string_view kTimelineShortcut = "incident.add_to_timeline";
+inline constexpr std::string_view kDeclareShortcut = "incident.declare";
+
+// Returns the request's sender, with the channel whose incident it concerns. That is empty for App
+// Home and global shortcuts. Returns nothing for a button or a modal that is not this feature's.
+[[nodiscard]] std::optional<SlashCommand> sender_of(const Request& request);
+
+[[nodiscard]] Outcome handle_press(Session& session, const ButtonPress& press);
+[[nodiscard]] Outcome handle_submission(Session& session, const ViewSubmission& submission);
+[[nodiscard]] Outcome handle_shortcut(Session& session, const Shortcut& shortcut);
+
+}  // namespace slack::incident

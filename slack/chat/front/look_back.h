@@ -1,0 +1,12 @@
+// `at` and `stats`. Both defer the request while they ask Slack about its sender.
+#pragma once
+
+#include "slack/chat/front/session.h"
+#include "slack/incident/grammar/command.h"
+
+namespace slack::incident {
+
+[[nodiscard]] Outcome show_past(Session& session, const ShowPast& show);
+[[nodiscard]] Outcome show_stats(Session& session, const ShowStats& show);
+
+}  // namespace slack::incident

@@ -1,0 +1,213 @@
+#include "slack/chat/front/message_events.h"
+
+#include <set>
+
+#include "slack/chat/board/board.h"
+#include "slack/chat/front/commands.h"
+#include "slack/chat/notify/message_fetcher.h"
+#include "slack/inbound/events.h"
+#include "slack/inbound/slash_command.h"
+#include "slack/incident/change/apply.h"
+#include "slack/incident/links/links.h"
+#include "slack/incident/model/messages.h"
+#include "slack/incident/model/notice_record.h"
+#include "slack/incident/respond.h"
+#include "slack/json/json_reader.h"
+#include "slack/text/ascii.h"
+
+namespace slack::incident {
+namespace {
+
+std::string channel_in(const nlohmann::json& event) {
+  for (const char* name : {"channel", "channel_id", "old_channel_id"}) {
+    if (std::string id = string_at(event, name); !id.empty()) return id;
+  }
+  return string_at(child(event, "item"), "channel");
+}
+
+Outcome silently(Outcome outcome) {
+  outcome.reply.reset();
+  return outcome;
+}
+
+Outcome answered(Outcome outcome, const SlashCommand& sender, std::string thread = {}) {
+  outcome.reply_to = {sender.installation(), sender.channel_id, sender.user_id, std::move(thread)};
+  return outcome;
+}
+
+// Slack sends the event again when the message is edited. That is not a new command.
+Outcome on_mention(Session& session, const ChannelEvent& event) {
+  if (event.body.contains("edited") || event.body.contains("bot_id")) return {};
+  const UserMessage message = read_message(event.body);
+  const std::string_view text = trim(message.text);
+  const std::size_t end = text.find('>');
+  const bool addressed = end != std::string_view::npos && text.starts_with("<@") &&
+                         (event.bot_user_id.empty() ||
+                          text.substr(2, text.find_first_of("|>") - 2) == event.bot_user_id);
+  if (!addressed) {
+    return answered(reply_with("To give me a command, start your message with my name."),
+                    session.sender(), message.thread_ts);
+  }
+  std::string_view rest = text.substr(end + 1);
+  if (rest.starts_with(':') || rest.starts_with(',')) rest.remove_prefix(1);
+  return answered(run_text(session, rest), session.sender(), message.thread_ts);
+}
+
+Outcome unpin_message(Session& session, const std::string& ts) {
+  if (!is_tracked(session.document(), ts)) return {};
+  return silently(session.change("unpin", [&](Draft& draft) {
+    draft.set({FieldKind::kPinned, {}, ts}, std::string(kOff));
+  }));
+}
+
+Outcome on_pin(Session& session, const ChannelEvent& event) {
+  const nlohmann::json& item = child(child(event.body, "item"), "message");
+  const UserMessage message = read_message(item);
+  const bool own = session.sender().user_id == event.bot_user_id ||
+                   (!event.app_id.empty() && string_at(item, "app_id") == event.app_id);
+  if (own || !is_ts(message.ts)) return {};
+  if (event.type == "pin_removed") return unpin_message(session, message.ts);
+  return silently(pin_message(session, message, true));
+}
+
+Outcome on_reaction(Session& session, const ChannelEvent& event) {
+  const Reactions& reactions = session.situation().settings.reactions;
+  const SlashCommand& sender = session.sender();
+  const std::string ts = string_at(child(event.body, "item"), "ts");
+  std::string emoji = string_at(event.body, "reaction");
+  emoji = emoji.substr(0, emoji.find("::"));  // Drops the skin tone.
+  if (!is_ts(ts) || emoji.empty()) return {};
+  const bool added = event.type == "reaction_added";
+  if (emoji == reactions.timeline) {
+    return added ? silently(pin_message(session, {ts}, false)) : unpin_message(session, ts);
+  }
+  const std::string task = message_task_id(sender.channel_id, ts);
+  const bool is_task = find_task(session.document(), task).has_value();
+  if (added && !is_task && emoji == reactions.add_task) {
+    crdt::Edit edit = session.edit();
+    edit.write(task_request_path(ts), "");
+    return {.edit = std::move(edit)};
+  }
+  const bool done = emoji == reactions.done;
+  if (!added || !is_task || (!done && emoji != reactions.take)) return {};
+  const SetField set =
+      done ? SetField{{FieldKind::kStatus, task}, std::string(kDone)}
+           : SetField{{FieldKind::kAssignee, task, sender.user_id}, std::string(kOn)};
+  return answered(
+      session.change(done ? "done" : "take", [&](Draft& draft) { apply_field(draft, set); }),
+      sender);
+}
+
+// A message that has replies leaves a tombstone when it is deleted.
+Outcome on_message_change(Session& session, const ChannelEvent& event) {
+  const nlohmann::json& item = child(event.body, "message");
+  const UserMessage message = read_message(item);
+  const bool deleted = event.type == "message_deleted" || string_at(item, "subtype") == "tombstone";
+  const std::string ts = message.ts.empty() ? string_at(event.body, "deleted_ts") : message.ts;
+  MessageContent content = deleted ? MessageContent{.deleted = true} : content_of(message);
+  content.edited = time_of_ts(string_at(child(item, "edited"), "ts"));
+  if (!is_ts(ts) || !is_tracked(session.document(), ts)) return {};
+  return silently(session.change("message", [&](Draft& draft) {
+    if (!store_content(draft.edit(), ts, content)) return;
+    draft.record(
+        {.type = deleted ? EventType::kMessageDeleted : EventType::kMessageEdited, .subject = ts});
+  }));
+}
+
+Outcome on_channel_change(Session& session, const ChannelEvent& event) {
+  FeatureContext& context = session.context();
+  const ChannelId& id = session.situation().id;
+  bool stored = true;
+  const std::string& user = session.sender().user_id;
+  const auto set_flag = [&](std::string_view path, bool on) {
+    return context.update(id.incident_key(), session.sender().signed_at, [&](crdt::Edit& edit) {
+      if (on == edit.document().at(path).empty()) on ? edit.write(path, "") : edit.remove(path);
+    });
+  };
+  if (event.type == "member_joined_channel" && user == event.bot_user_id) {
+    record_invitation(context, id);
+    stored = set_flag(kArchivedPath, false);
+  } else if (event.type.starts_with("member_")) {
+    stored = set_flag(left_path(user), event.type == "member_left_channel");
+  } else if (event.type.ends_with("archive")) {
+    stored = set_flag(kArchivedPath, event.type.ends_with("_archive"));
+  } else if (event.type == "channel_id_changed") {
+    const std::string channel = string_at(event.body, "new_channel_id");
+    stored =
+        !is_slack_id(channel) || move_incident(context, id, session.sender().tenant(), channel);
+  } else {
+    const bool is_private = event.type == "channel_convert_to_private";
+    stored = context.update(id.notice_key(), context.slack_time(), [&](crdt::Edit& edit) {
+      is_private ? edit.write(kPrivatePath, "") : edit.remove(kPrivatePath);
+      is_private ? edit.remove(kPublicPath) : edit.write(kPublicPath, "");
+    });
+  }
+  return {.overload = stored ? Overload::kNone : Overload::kRetry};
+}
+
+}  // namespace
+
+std::optional<ChannelEvent> read_channel_event(const EventCallback& callback) {
+  static const std::set<std::string_view> kSubtypes = {"message_changed", "message_deleted",
+                                                       "channel_convert_to_private",
+                                                       "channel_convert_to_public"};
+  const bool is_message = callback.event_type == "message";
+  // Most events are ordinary messages, which are not worth parsing again.
+  if (is_message && callback.event_json.find("\"subtype\"") == std::string::npos)
+    return std::nullopt;
+  ChannelEvent event{callback.event_type,
+                     parse_json(callback.event_json).value_or(nullptr),
+                     {},
+                     callback.bot_user_id,
+                     callback.api_app_id};
+  if (is_message) event.type = string_at(event.body, "subtype");
+  if (is_message && !kSubtypes.contains(event.type)) return std::nullopt;
+  SlashCommand& sender = event.sender;
+  // With an organization-wide installation, the team can be an outsider's in a shared channel.
+  if (!callback.is_enterprise_install) sender.team_id = callback.team_id;
+  sender.enterprise_id = callback.enterprise_id;
+  sender.is_enterprise_install = callback.is_enterprise_install;
+  sender.channel_id = channel_in(event.body);
+  sender.user_id = string_at(event.body, "user");
+  sender.command = kCommandName;
+  sender.signed_at = std::min(callback.event_time, callback.signed_at);
+  sender.id = callback.id;
+  if (event.type == "app_mention") sender.text = string_at(event.body, "text");
+  const bool anonymous =
+      is_message || event.type == "channel_id_changed" || event.type.ends_with("archive");
+  if (anonymous) sender.user_id.clear();
+  if (event.type == "app_home_opened") {
+    if (string_at(event.body, "tab") != "home") return std::nullopt;
+    sender.channel_id.clear();
+  } else if (!is_slack_id(sender.channel_id)) {
+    return std::nullopt;
+  }
+  if (!is_slack_id(sender.installation()) || (!anonymous && !is_slack_id(sender.user_id))) {
+    return std::nullopt;
+  }
+  return event;
+}
+
+Outcome handle_event(Session& session, const ChannelEvent& event) {
+  if (event.type == "app_mention") return on_mention(session, event);
+  if (event.type == "app_home_opened") {
+    session.services().home.publish(session.sender().tenant(), session.sender().user_id);
+    return {};
+  }
+  // Only a command makes a channel an incident.
+  if (session.document().empty()) return {};
+  if (event.type.starts_with("pin_")) return on_pin(session, event);
+  if (event.type.starts_with("reaction_")) return on_reaction(session, event);
+  if (event.type.starts_with("message_")) return on_message_change(session, event);
+  return on_channel_change(session, event);
+}
+
+Outcome pin_message(Session& session, const UserMessage& message, bool has_text) {
+  return session.change("pin", [&](Draft& draft) {
+    if (draft.set({FieldKind::kPinned, {}, message.ts}, std::string(kOn)) && has_text) {
+      store_content(draft.edit(), message.ts, content_of(message));
+    }
+  });
+}
+
+}  // namespace slack::incident

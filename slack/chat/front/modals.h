@@ -1,0 +1,17 @@
+// Opens modals and applies their submissions.
+//
+// A submission writes only the inputs that the user changed. If somebody else has changed one of
+// those since the modal was drawn, nothing is written, and the modal stays open and says so.
+#pragma once
+
+#include "slack/chat/front/session.h"
+#include "slack/incident/view/forms.h"
+
+namespace slack::incident {
+
+// `quiet` leaves out the reply that says the modal is opening.
+[[nodiscard]] Outcome open_form(Session& session, const OpenForm& form, bool quiet);
+
+[[nodiscard]] Outcome submit_form(Session& session, FormState state, const FormValues& values);
+
+}  // namespace slack::incident

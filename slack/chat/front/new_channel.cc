@@ -1,0 +1,55 @@
+#include "slack/chat/front/new_channel.h"
+
+#include "slack/incident/change/apply.h"
+#include "slack/incident/change/channel_request.h"
+#include "slack/incident/change/lifecycle.h"
+#include "slack/incident/respond.h"
+#include "slack/incident/view/change_reply.h"
+#include "slack/incident/view/phrases.h"
+
+namespace slack::incident {
+
+std::optional<Question> store_new_incident(Session& session, const Declare& declare) {
+  const SlashCommand& sender = session.sender();
+  Situation situation = session.situation();
+  situation.id = ChannelId::placeholder(sender.installation(), sender.id);
+  return commit_draft(session.context(), situation, {sender.id, sender.user_id, sender.signed_at},
+                      [&](Draft& draft) {
+                        // Its marker has expired if it is declared.
+                        if (!draft.document().empty()) return;
+                        declare_incident(draft, declare);
+                        request_channel(draft, declare.place == Place::kNewPrivateChannel,
+                                        sender.tenant());
+                      });
+}
+
+Outcome declare_in_new_channel(Session& session, const Declare& declare) {
+  if (auto refusal = store_new_incident(session, declare)) {
+    MessageBuilder out;
+    write_question(out, *std::move(refusal), session.sender().id);
+    return {.reply = out.finish()};
+  }
+  const bool calls_slack = session.services().shared.calls_slack;
+  // Without this event, `undo` would revert the sender's previous change here.
+  const auto leave_marker = [](Draft& draft) {
+    if (!draft.document().empty()) draft.record({EventType::kDeclaredElsewhere});
+  };
+  Outcome outcome = session.change("declare", leave_marker);
+  outcome.timeline_entry.clear();  // It has the title, which may be private.
+  const std::string channel =
+      std::string(declare.place == Place::kNewChannel ? "the public" : "the private") +
+      " channel #" +
+      new_channel_name(session.situation().settings,
+                       ChannelId::placeholder({}, session.sender().id), declare.title,
+                       session.sender().signed_at);
+  outcome.reply =
+      reply_with("You declared the incident. " +
+                 (calls_slack ? "I'm creating " + channel + " and will invite you."
+                              : "This peer has no bot token, so " + channel +
+                                    " appears only if another peer has one.") +
+                 " To withdraw it, type " + typed(session.sender().command, "undo") + " there.")
+          .reply;
+  return outcome;
+}
+
+}  // namespace slack::incident

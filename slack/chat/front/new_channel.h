@@ -1,0 +1,16 @@
+// Declares an incident that is to get its own channel. The incident is stored at once, and the
+// notice feature creates the channel when Slack allows.
+#pragma once
+
+#include <optional>
+
+#include "slack/chat/front/session.h"
+
+namespace slack::incident {
+
+// Returns the refusal, if there is one. A retry finds the same incident and changes nothing.
+[[nodiscard]] std::optional<Question> store_new_incident(Session& session, const Declare& declare);
+
+[[nodiscard]] Outcome declare_in_new_channel(Session& session, const Declare& declare);
+
+}  // namespace slack::incident

@@ -1,0 +1,73 @@
+// One request from a user, whatever its entry point, with the incident that it concerns.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+
+#include "slack/chat/front/exporter.h"
+#include "slack/chat/front/home_publisher.h"
+#include "slack/chat/front/pending.h"
+#include "slack/chat/notify/shared.h"
+#include "slack/feature/outcome.h"
+#include "slack/incident/change/draft.h"
+#include "slack/models/queries.h"
+
+namespace slack::incident {
+
+// What Slack says about the sender of a request.
+struct UserFacts {
+  std::string time_zone;
+  std::chrono::seconds utc_offset{0};  // At present.
+  bool outsider = false;
+  std::string name{};
+};
+
+// The parts of the incident feature that outlive a request.
+struct Services {
+  Services(FeatureContext& feature_context, Shared& shared_state)
+      : context(feature_context), shared(shared_state) {}
+
+  FeatureContext& context;
+  Shared& shared;
+  Exporter exporter{context, shared};
+  HomePublisher home{context, shared};
+  Pending<crdt::Result<UserFacts>> users;
+  Pending<StatsResult> stats;
+};
+
+class Session {
+ public:
+  // `sender` is the request in the form of a slash command. `key` is the incident's document.
+  Session(Services& services, SlashCommand sender, const std::string& key);
+  Session(const Session&) = delete;
+  Session& operator=(const Session&) = delete;
+
+  [[nodiscard]] Services& services() { return services_; }
+  [[nodiscard]] FeatureContext& context() { return services_.context; }
+  [[nodiscard]] const SlashCommand& sender() const { return sender_; }
+  [[nodiscard]] const Situation& situation() const { return situation_; }
+
+  // Both are valid until the next write through the context.
+  [[nodiscard]] const crdt::Document& document();
+  [[nodiscard]] crdt::Edit edit();
+
+  // See change_outcome().
+  [[nodiscard]] Outcome change(std::string_view verb, const std::function<void(Draft&)>& write);
+
+  // Asks Slack about the sender. Return defer_reply() while the slot is waiting.
+  [[nodiscard]] const Pending<crdt::Result<UserFacts>>::Slot& look_up_sender();
+
+  // Sends a message to the sender later, for example when a call fails.
+  [[nodiscard]] std::function<void(const std::string& markup)> late_reply();
+
+  bool from_home = false;  // App Home is to be redrawn after a modal that this request opens.
+
+ private:
+  Services& services_;
+  SlashCommand sender_;
+  std::string key_;
+  Situation situation_;
+};
+
+}  // namespace slack::incident

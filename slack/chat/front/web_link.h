@@ -1,0 +1,11 @@
+// `web`: gives the sender a personal link that signs them in to the console.
+#pragma once
+
+#include "slack/chat/front/session.h"
+
+namespace slack::incident {
+
+// Defers the request while it asks Slack whether the sender is a full member.
+[[nodiscard]] Outcome offer_web_link(Session& session);
+
+}  // namespace slack::incident

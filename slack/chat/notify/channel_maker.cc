@@ -1,0 +1,169 @@
+#include "slack/chat/notify/channel_maker.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "slack/feature/packed.h"
+#include "slack/feature/workspaces.h"
+#include "slack/inbound/slash_command.h"
+#include "slack/incident/links/links.h"
+#include "slack/incident/model/audience.h"
+#include "slack/json/json_reader.h"
+#include "slack/users/user_info.h"
+
+namespace slack::incident {
+namespace {
+
+constexpr std::size_t kInvitedMax = 30;  // Further participants can join by themselves.
+
+// The workspace in which the channel is created.
+struct Destination {
+  std::string installation;
+  std::string team;
+  std::string enterprise;
+
+  static auto fields(auto& self) { return std::tie(self.installation, self.team, self.enterprise); }
+
+  [[nodiscard]] Tenant tenant() const { return {team, enterprise, installation == enterprise}; }
+};
+
+void adopt_channel(const Handle& handle, const Destination& to, const nlohmann::json& channel) {
+  const std::string id = string_at(channel, "id");
+  if (is_slack_id(id) && move_incident(handle.context, handle.id, to.tenant(), id)) {
+    record_channel_info(handle, channel);
+  }
+}
+
+void give_up_channel(const Handle& handle, const ApiOutcome& outcome) {
+  if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
+  const std::string error = outcome.error.empty() ? "name_taken" : outcome.error.substr(0, 100);
+  handle.update_record([&](crdt::Edit& edit) { edit.write(kRefusedPath, error); });
+}
+
+// An organization-wide token needs to be told the workspace.
+void propose_in(Turn& turn, const Destination& to, std::string name, std::string_view method,
+                nlohmann::json arguments, OnCallResult on_result) {
+  if (to.installation == to.enterprise) arguments["team_id"] = to.team;
+  turn.propose(std::move(name), method, {json_text(arguments), std::move(on_result)});
+  turn.steps.back().target.installation = to.installation;
+}
+
+// Asks Slack whose token would create the channel: that of the only listed installation, or else of
+// the named one, or else the configured one. It must belong to the workspace that `request` names.
+void propose_workspace_search(Turn& turn, const ChannelRequest& request) {
+  const AppSettings& settings = turn.handle.context.settings();
+  const bool listed = serves_one_workspace(settings) && !settings.workspaces.empty();
+  const Destination asked{
+      listed ? *settings.workspaces.begin() : turn.handle.id.installation, {}, {}};
+  const auto on_result = [handle = turn.handle, team = request.team](const ApiOutcome& outcome) {
+    const Tenant tenant = tenant_of_token(outcome.json());
+    const bool known = is_slack_id(tenant.installation());
+    const bool fits =
+        tenant.organization_wide ? !team.empty() : team.empty() || team == tenant.team;
+    if (outcome.error == "not_authed" || (known && !fits)) {
+      return give_up_channel(handle, {ApiVerdict::kRefused,
+                                      team.empty() ? "no_default_workspace" : "unknown_workspace"});
+    }
+    if (!known) return give_up_channel(handle, outcome);
+    const Destination found{tenant.installation(), team.empty() ? tenant.team : team,
+                            tenant.enterprise};
+    handle.update_record([&](crdt::Edit& edit) { edit.write(kWorkspacePath, pack(found)); });
+  };
+  propose_in(turn, asked, "workspace", kTestAuth, nlohmann::json::object(), on_result);
+}
+
+// Guests and people from another organization cannot create channels themselves either.
+void propose_creator_check(Turn& turn, const ChannelRequest& request) {
+  const auto on_result = [handle = turn.handle, request](const ApiOutcome& outcome) {
+    if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
+    handle.memory.creator_checked =
+        !is_outsider(child(outcome.json(), "user"), {request.team, request.enterprise});
+    if (handle.memory.creator_checked) return;
+    give_up_channel(handle, {ApiVerdict::kRefused, "user_is_restricted"});
+  };
+  turn.propose("creator", kUserInfo, {json_text({{"user", request.user}}), on_result});
+}
+
+void propose_creation(Turn& turn, const ChannelRequest& request, const Destination& to) {
+  const auto on_result = [handle = turn.handle, to](const ApiOutcome& outcome) {
+    if (outcome.verdict == ApiVerdict::kDone) {
+      return adopt_channel(handle, to, child(outcome.json(), "channel"));
+    }
+    handle.memory.name_taken = outcome.error == "name_taken";
+    if (!handle.memory.name_taken) give_up_channel(handle, outcome);
+  };
+  propose_in(turn, to, "create", kCreateChannel,
+             {{"name", request.name}, {"is_private", request.is_private}}, on_result);
+}
+
+// The app is a member of a channel that it has created.
+void propose_name_search(Turn& turn, const ChannelRequest& request, const Destination& to) {
+  const auto on_result = [handle = turn.handle, request, to](const ApiOutcome& outcome) {
+    const nlohmann::json page = outcome.json();
+    for (const auto& channel : child(page, "channels")) {
+      if (string_at(channel, "name") == request.name) return adopt_channel(handle, to, channel);
+    }
+    std::string& cursor = handle.memory.cursors["find"];
+    cursor = string_at(child(page, "response_metadata"), "next_cursor");
+    if (cursor.empty()) give_up_channel(handle, outcome);
+  };
+  nlohmann::json arguments = {{"types", "public_channel,private_channel"}, {"limit", 999}};
+  if (const std::string& cursor = turn.handle.memory.cursors["find"]; !cursor.empty()) {
+    arguments["cursor"] = cursor;
+  }
+  propose_in(turn, to, "find", kUserChannels, arguments, on_result);
+}
+
+// People may have joined the incident in the console while it had no channel.
+std::string people_to_invite(const Turn& turn, const ChannelRequest& request) {
+  std::vector<std::string> users;
+  const auto add = [&](const std::string& user) {
+    const bool fresh = std::ranges::count(users, user) == 0 && users.size() < kInvitedMax;
+    if (fresh && is_user_id(user)) users.push_back(user);
+  };
+  add(request.user);
+  add(std::string(turn.incident.lead.value()));
+  for (const std::string& user : participants_of(turn.document, turn.incident)) add(user);
+  std::string list;
+  for (const std::string& user : users) list.append(list.empty() ? "" : ",").append(user);
+  return list;
+}
+
+void end_channel_request(const Handle& handle) {
+  handle.context.update(handle.id.incident_key(), handle.context.slack_time(),
+                        [](crdt::Edit& edit) { edit.remove(kWantedPath); });
+}
+
+void propose_invitation(Turn& turn, const ChannelRequest& request) {
+  const std::string users = people_to_invite(turn, request);
+  if (users.empty()) return;
+  const auto on_result = [handle = turn.handle](const ApiOutcome& outcome) {
+    if (outcome.verdict == ApiVerdict::kDone || outcome.error == "already_in_channel")
+      end_channel_request(handle);
+  };
+  // With "force", one user who cannot be invited does not keep the others out.
+  turn.propose("invite", kInviteToChannel,
+               {json_text({{"channel", turn.address().channel}, {"users", users}, {"force", true}}),
+                on_result});
+}
+
+}  // namespace
+
+void plan_channel(Turn& turn) {
+  const Field wanted = read_field(turn.document, kWantedPath);
+  if (wanted.shown == nullptr || wanted.time() < turn.now - kNoticeLifetime) return;
+  const auto request = unpack<ChannelRequest>(wanted.value());
+  if (turn.incident.channel) return propose_invitation(turn, request);
+  if (!turn.record.refused.empty()) return;
+  if (request.user.empty() && turn.record.workspace.empty())
+    return propose_workspace_search(turn, request);
+  if (!request.user.empty() && !turn.handle.memory.creator_checked)
+    return propose_creator_check(turn, request);
+  const Destination to = request.user.empty() ? unpack<Destination>(turn.record.workspace)
+                                              : Destination{turn.handle.id.installation,
+                                                            request.team, request.enterprise};
+  turn.handle.memory.name_taken ? propose_name_search(turn, request, to)
+                                : propose_creation(turn, request, to);
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,32 @@
+// Posts messages exactly once, although Slack has no idempotency key.
+//
+// An intent is stored before each post, and the message carries the intent's id as metadata. If no
+// result is recorded, the owner searches the channel's history for that id before it posts again.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/chat/notify/turn.h"
+
+namespace slack::incident {
+
+[[nodiscard]] NoticeId notice_id(std::initializer_list<std::string_view> parts);
+
+// Proposes one message for each audience of the notices that have not been delivered. A backlog
+// therefore becomes one digest. `notices` must outlive the turn.
+void plan_notices(Turn& turn, const std::vector<Notice>& notices);
+
+// Proposes the searches for posts whose result is unknown.
+void plan_searches(Turn& turn);
+
+// Stores the intent and returns the call that posts `text`. `kind` starts the message's id.
+[[nodiscard]] std::optional<Call> prepare_post(const Handle& handle, std::string_view kind,
+                                               const Delivery& delivery, const MessageText& text);
+
+[[nodiscard]] inline MessageText text_of(const Message& message) {
+  return {message.fallback, to_json(message.blocks)};
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,185 @@
+#include "slack/chat/notify/feature.h"
+
+#include <algorithm>
+#include <map>
+
+#include "slack/chat/notify/notices.h"
+#include "slack/chat/notify/watched.h"
+#include "slack/feature/timeline_key.h"
+#include "slack/incident/links/links.h"
+
+namespace slack::incident {
+namespace {
+
+constexpr std::string_view kActivityKeyPrefix = "tchannel/";
+constexpr std::chrono::milliseconds kGatherFor{800};  // Changes in a row become one message.
+// An activity that is this old on arrival comes from a partition or a restart. Whether it has been
+// delivered is in another document, which gets time to arrive too.
+constexpr std::chrono::seconds kBacklogAge{10};
+constexpr std::chrono::seconds kBacklogWait{5};
+// Examining an incident reads its documents. These limits keep requests from waiting for that.
+constexpr int kIncidentsPerPass = 8;
+constexpr std::chrono::milliseconds kPauseBetweenPasses{5};
+// A failed read restarts the replica, and with it the scan. This keeps that from being a busy loop.
+constexpr std::chrono::seconds kScanDelay{2};
+
+class NoticeFeature final : public Feature {
+ public:
+  NoticeFeature(std::shared_ptr<Shared> shared, NoticeLimits limits)
+      : shared_(std::move(shared)), limits_(limits) {}
+
+  [[nodiscard]] Manifest manifest() const override {
+    return {.name = "notices",
+            .key_prefixes = {kChannelKeyPrefix, kNoticeKeyPrefix, kActivityKeyPrefix,
+                             kLinkKeyPrefix, kSettingsDocument},
+            .initial_rows = 10'000,  // As for boards.
+            .bot_scopes = {"channels:history", "channels:join", "channels:manage", "channels:read",
+                           "chat:write", "groups:history", "groups:read", "groups:write",
+                           "im:history", "im:write", "reactions:read", "users:read"},
+            .counters = {{"notices_posted", "Channel messages, DMs and summaries posted."}},
+            .needs_bot_token = true};
+  }
+
+  void start(FeatureContext& context) override {
+    context_ = &context;
+    shared_->calls_slack = true;
+  }
+
+  bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
+    if (key.starts_with(kActivityKeyPrefix)) return add_activity(key, row);
+    if (key.starts_with(kLinkKeyPrefix)) {
+      const std::string channel(key.substr(kLinkKeyPrefix.size()));
+      link_stray_incidents(context, channel);
+      shared_->merges.add(context, channel);
+      return true;
+    }
+    if (key.starts_with(kSettingsDocument)) {
+      scanned_until_ = "";  // Reminders, announcements and statuses may all have changed.
+      pass_at_ = context.now().steady;
+      return true;
+    }
+    const auto id = ChannelId::from_key(key);
+    if (!id) return true;
+    WatchedIncident* incident = watch(*id);
+    if (incident != nullptr) incident->changed(row, key.starts_with(kChannelKeyPrefix));
+    return incident != nullptr;
+  }
+
+  [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
+    std::optional<std::uint64_t> oldest;
+    for (const auto& [id, incident] : incidents_) {
+      const auto row = incident.oldest_pending_row();
+      if (row) oldest = std::min(oldest.value_or(*row), *row);
+    }
+    return oldest;
+  }
+
+  std::optional<crdt::Instant> tick(FeatureContext& context) override {
+    std::optional<crdt::Instant> deadline = run_pass(context);
+    keep_earliest(deadline, shared_->merges.tick(context));
+    return deadline;
+  }
+
+  [[nodiscard]] Backlog backlog() const override {
+    Backlog backlog;
+    for (const auto& [id, incident] : incidents_) incident.add_to(backlog);
+    return backlog;
+  }
+
+ private:
+  std::optional<crdt::Instant> run_pass(FeatureContext& context) {
+    const crdt::Instant now = context.now().steady;
+    if (!pass_at_ || *pass_at_ > now) return pass_at_;
+    const LaneGate gate = [&](const Lane& lane) { return lane_opens_at(context, lane); };
+    for (int i = 0; i < kIncidentsPerPass; ++i) {
+      const auto id = schedule_.next(now, gate);
+      if (!id) break;
+      examine(*id);
+    }
+    if (!scan_at_) scan_at_ = now + kScanDelay;
+    if (scanned_until_ && now >= *scan_at_) scan();
+    pass_at_ = schedule_.deadline(gate);
+    if (scanned_until_) keep_earliest(pass_at_, *scan_at_);
+    if (pass_at_) pass_at_ = std::max(*pass_at_, now + kPauseBetweenPasses);
+    return pass_at_;
+  }
+
+  void examine_at(const ChannelId& id, crdt::Instant time) {
+    schedule_.wait_until(id, time);
+    keep_earliest(pass_at_, time);
+  }
+
+  // Schedules the incident. Returns nullptr if too many are being watched.
+  WatchedIncident* watch(const ChannelId& id) {
+    if (incidents_.size() >= limits_.incidents && !incidents_.contains(id)) return nullptr;
+    WatchedIncident& incident = incidents_.try_emplace(id, *context_, *shared_, id).first->second;
+    if (!incident.calling()) examine_at(id, context_->now().steady + kGatherFor);
+    return &incident;
+  }
+
+  bool add_activity(std::string_view key, std::uint64_t row) {
+    const auto value = context_->record(key);
+    if (!value || !*value || !is_activity(**value)) return true;
+    const auto activity = decode_activity(**value);
+    const auto id = ChannelId::from_key(timeline_document(key));
+    if (!activity || !id) return true;
+    const auto age = context_->slack_time() - activity->time;
+    std::set<std::string> audiences = audiences_of(*activity);
+    if (audiences.empty() || age > kNoticeLifetime) return true;
+    WatchedIncident* incident = watch(*id);
+    if (incident == nullptr) return false;
+    auto& activities = incident->memory().activities;
+    // One flooded channel must not hold up the log for all others, so it loses its oldest notices.
+    if (activities.size() >= limits_.activities_per_incident) activities.erase(activities.begin());
+    const crdt::Instant now = context_->now().steady;
+    activities.try_emplace(
+        crdt::Bytes(key),
+        PendingActivity{activity->request, activity->time, activity->order, std::move(audiences),
+                        row, age > kBacklogAge ? now + kBacklogWait : now});
+    return true;
+  }
+
+  void examine(const ChannelId& id) {
+    schedule_.cancel(id);
+    WatchedIncident& incident = incidents_.at(id);
+    const auto waits = incident.examine([this, id] { examine_at(id, context_->now().steady); });
+    if (incident.calling()) return;
+    if (waits.time) schedule_.wait_until(id, *waits.time);
+    for (const Lane& lane : waits.lanes) schedule_.wait_in(id, lane, incident.queued_at());
+    if (!waits.time && waits.lanes.empty()) incidents_.erase(id);
+  }
+
+  // Fills the directory, and finds the open incidents, whose reminders need no change to come due.
+  void scan() {
+    const auto keys =
+        context_->document_keys(kChannelKeyPrefix, *scanned_until_, kIncidentsPerPass);
+    scanned_until_ = keys.empty() ? std::nullopt : std::optional(keys.back());
+    for (const std::string& key : keys) {
+      const auto id = ChannelId::from_key(key);
+      const auto document = context_->copy_of(key);
+      if (!id || !document) continue;
+      const Incident incident = read_incident(*document, *id);
+      shared_->directory.update(*id, *document, incident,
+                                shared_->settings.get(*context_).statuses);
+      if (incident.open()) watch(*id);
+    }
+  }
+
+  std::shared_ptr<Shared> shared_;
+  NoticeLimits limits_;
+  FeatureContext* context_ = nullptr;
+  // Invariant: each incident is either in schedule_ or waiting for a response.
+  std::map<ChannelId, WatchedIncident> incidents_;
+  Schedule<ChannelId> schedule_;
+  std::optional<std::string> scanned_until_ = "";  // The last key read. Absent after the scan.
+  std::optional<crdt::Instant> scan_at_;
+  std::optional<crdt::Instant> pass_at_ = crdt::Instant::min();
+};
+
+}  // namespace
+
+std::unique_ptr<Feature> make_notice_feature(std::shared_ptr<Shared> shared, NoticeLimits limits) {
+  return std::make_unique<NoticeFeature>(std::move(shared), limits);
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,11 @@
+// Stores what the console needs from Slack and cannot ask for during an outage: whether an
+// incident's channel is public, its name, and the names of its participants.
+#pragma once
+
+#include "slack/chat/notify/turn.h"
+
+namespace slack::incident {
+
+void plan_lookups(Turn& turn);
+
+}  // namespace slack::incident

@@ -1,0 +1,69 @@
+#include "slack/chat/notify/message_fetcher.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/inbound/events.h"
+#include "slack/incident/change/apply.h"
+#include "slack/incident/change/task_commands.h"
+#include "slack/incident/model/messages.h"
+#include "slack/incident/view/moments.h"
+#include "slack/json/json_reader.h"
+#include "slack/outbound/mrkdwn.h"
+
+namespace slack::incident {
+namespace {
+
+// If Slack refuses, `message` has no text, and the task or the timeline gets only a link.
+void use_message(const Handle& handle, const std::string& channel, const TrackedMessage& tracked,
+                 const UserMessage& message, bool deleted) {
+  FeatureContext& context = handle.context;
+  if (!tracked.task_for.empty() && !deleted) {
+    const ClusterView cluster = context.cluster();
+    const Situation situation{handle.id, context.now().wall, cluster.letter, cluster.partitioned(),
+                              handle.shared.settings.get(context)};
+    const RequestOrigin origin{crdt::request_id_of({"reaction", channel, message.ts}),
+                               tracked.task_for, context.slack_time()};
+    const auto refusal = commit_draft(context, situation, origin, [&](Draft& draft) {
+      add_message_task(draft, channel, message);
+    });
+    if (refusal) context.warn("a reaction added no task to " + handle.id.name());
+  }
+  MessageContent content = content_of(message);
+  content.deleted = deleted;
+  context.update(handle.id.incident_key(), context.slack_time(), [&](crdt::Edit& edit) {
+    if (!tracked.task_for.empty()) edit.remove(task_request_path(message.ts));
+    if (tracked.pinned) store_content(edit, message.ts, content);
+  });
+}
+
+}  // namespace
+
+std::string message_task_id(std::string_view channel, std::string_view ts) {
+  return task_id(message_request_id(channel, ts));
+}
+
+void add_message_task(Draft& draft, const std::string& channel, const UserMessage& message) {
+  const MessageContent content = content_of(message);
+  const std::string url = escape(permalink(kSlackUrl, channel, message.ts, content.thread_ts));
+  const std::string text = content.text.empty() ? "Follow up on <" + url + "|this message>"
+                                                : content.text + " (<" + url + "|message>)";
+  add_task(draft, {text}, message_task_id(channel, message.ts));
+}
+
+void plan_fetches(Turn& turn) {
+  if (!turn.incident.channel) return;
+  for (const TrackedMessage& tracked : read_messages(turn.document)) {
+    if (tracked.task_for.empty() && (!tracked.pinned || tracked.content)) continue;
+    const std::string channel = turn.address().channel;
+    const auto on_result = [handle = turn.handle, channel, tracked](const ApiOutcome& outcome) {
+      if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
+      UserMessage message = read_message(child(outcome.json(), "message"));
+      message.ts = tracked.ts;
+      use_message(handle, channel, tracked, message, outcome.verdict == ApiVerdict::kNoMessage);
+    };
+    turn.propose("fetch", kGetReactions,
+                 {json_text({{"channel", channel}, {"timestamp", tracked.ts}}), on_result});
+  }
+}
+
+}  // namespace slack::incident

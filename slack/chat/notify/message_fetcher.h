@@ -1,0 +1,20 @@
+// Fetches messages that users have reacted to, because the event does not include their text.
+#pragma once
+
+#include <string>
+
+#include "slack/chat/notify/turn.h"
+#include "slack/inbound/request.h"
+#include "slack/incident/change/draft.h"
+
+namespace slack::incident {
+
+void plan_fetches(Turn& turn);
+
+// Adds a task with the message's text and a link to it. A message becomes a task only once.
+void add_message_task(Draft& draft, const std::string& channel, const UserMessage& message);
+
+// The id of the task that a message has become, by a shortcut, a reaction or a mention.
+[[nodiscard]] std::string message_task_id(std::string_view channel, std::string_view ts);
+
+}  // namespace slack::incident

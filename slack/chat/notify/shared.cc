@@ -1,0 +1,56 @@
+#include "slack/chat/notify/shared.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "crdt/base/hash64.h"
+#include "slack/incident/model/tasks.h"
+#include "slack/json/json_reader.h"
+
+namespace slack::incident {
+namespace {
+
+std::uint32_t user_hash(std::string_view user) {
+  return static_cast<std::uint32_t>(crdt::hash64(user));
+}
+
+}  // namespace
+
+bool Directory::Entry::may_have(std::string_view user) const {
+  return std::ranges::count(assignees, user_hash(user)) > 0;
+}
+
+void Directory::update(const ChannelId& id, const crdt::Document& document,
+                       const Incident& incident, const StatusSet& statuses) {
+  entries_.erase(id);
+  if (!incident.channel || incident.merged_into) return;
+  Entry entry{incident.channel->channel, incident.open()};
+  const TaskList list = read_tasks(document);
+  for (const Task& task : list.tasks) {
+    if (!task.open(statuses)) continue;
+    for (const Assignee& person : task.people) {
+      if (person.assigned() && !entry.may_have(person.user)) {
+        entry.assignees.push_back(user_hash(person.user));
+      }
+    }
+  }
+  if (entry.open || !entry.assignees.empty()) entries_.emplace(id, std::move(entry));
+}
+
+std::optional<bool> Visibility::is_public(const ChannelId& channel, crdt::Instant now) const {
+  const auto found = known_.find(channel);
+  if (found == known_.end() || found->second.second + kValidFor <= now) return std::nullopt;
+  return found->second.first;
+}
+
+void Visibility::learn(const ChannelId& channel, crdt::Instant now, const ApiOutcome& outcome) {
+  if (outcome.transient()) return;
+  // Slack's rate limit keeps the number of valid entries small.
+  std::erase_if(known_, [&](const auto& entry) { return entry.second.second + kValidFor <= now; });
+  const nlohmann::json info = child(outcome.json(), "channel");
+  const bool is_public =
+      child(info, "is_private") == false && !true_at(info, "is_im") && !true_at(info, "is_mpim");
+  known_[channel] = {is_public, now};
+}
+
+}  // namespace slack::incident

@@ -1,0 +1,185 @@
+#include "slack/json/json_file.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "slack/text/ascii.h"
+#include "slack/text/utf8.h"
+
+namespace slack {
+namespace {
+
+// An error about the character that follows `before`.
+crdt::Error located_error(std::string_view before, std::string_view what) {
+  const auto line = 1 + std::count(before.begin(), before.end(), '\n');
+  const std::size_t column = 1 + utf8_length(before.substr(before.rfind('\n') + 1));
+  return crdt::Error("line " + std::to_string(line) + ", column " + std::to_string(column) + ": " +
+                     std::string(what));
+}
+
+crdt::Result<std::string> utf16_to_utf8(std::string_view bytes, bool big_endian) {
+  const auto unit_at = [&](std::size_t at) -> char32_t {
+    if (at + 1 >= bytes.size()) return 0;
+    return static_cast<unsigned char>(bytes[at + !big_endian]) << 8 |
+           static_cast<unsigned char>(bytes[at + big_endian]);
+  };
+  std::string text;
+  for (std::size_t at = 0; at < bytes.size(); at += 2) {
+    char32_t point = unit_at(at);
+    if ((point & 0xFC00) == 0xD800 && (unit_at(at + 2) & 0xFC00) == 0xDC00) {
+      at += 2;
+      point = 0x10000 + ((point & 0x3FF) << 10) + (unit_at(at) & 0x3FF);
+    } else if (point == 0 || (point & 0xF800) == 0xD800) {
+      return located_error(text, "invalid UTF-16; save the file as UTF-8");
+    }
+    append_code_point(text, point);
+  }
+  return {boost::system::in_place_value, std::move(text)};
+}
+
+// The result has no NUL, which the JSON parser would take for the end of the input.
+crdt::Result<std::string> decode_json_text(std::string_view bytes) {
+  if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) {
+    return utf16_to_utf8(bytes.substr(2), bytes[0] == '\xFE');
+  }
+  // JSON starts with an ASCII character, so UTF-16 has a zero in its first two bytes.
+  if (bytes.size() >= 2 && (bytes[0] == 0 || bytes[1] == 0)) {
+    return utf16_to_utf8(bytes, bytes[0] == 0);
+  }
+  while (bytes.starts_with("\xEF\xBB\xBF")) bytes.remove_prefix(3);
+  for (std::size_t at = 0; at < bytes.size();) {
+    const CodePoint point = first_code_point(bytes.substr(at));
+    if (!point.valid || point.value == 0) {
+      return located_error(bytes.substr(0, at), "not UTF-8 text; save the file as UTF-8");
+    }
+    at += point.bytes;
+  }
+  return {boost::system::in_place_value, bytes};
+}
+
+// Explains a syntax error between `before` and `rest`, given the library's `message`.
+std::string_view syntax_error_cause(std::string_view before, std::string_view rest,
+                                    std::string_view message) {
+  if (rest.empty()) return "the file ends too early";
+  if ((rest[0] == '}' || rest[0] == ']') && trim(before).ends_with(',')) {
+    return "remove the comma before this bracket";
+  }
+  if (rest[0] == '/' || rest[0] == '#') return "comments are not allowed";
+  if (rest[0] == '`') return "remove the Markdown backticks";
+  if (rest[0] == '\'' || rest.starts_with("\u201C")) return "use straight double quotes";
+  if (rest.starts_with("\u00A0")) return "replace this no-break space with a plain space";
+  // The library quotes the last token, which may be long or contain a signed URL.
+  message = message.substr(0, message.find("; last read"));
+  const std::size_t dash = message.find(" - ");
+  return dash == std::string_view::npos ? "the number is too large" : message.substr(dash + 3);
+}
+
+// Implements nlohmann's SAX interface.
+class JsonNodeBuilder {
+ public:
+  using Type = JsonNode::Type;
+
+  explicit JsonNodeBuilder(std::string_view text) : text_(text) {}
+
+  crdt::Result<JsonNode> build() {
+    if (!nlohmann::json::sax_parse(text_, this)) return error_;
+    return std::move(root_);
+  }
+
+  bool null() { return add(start(Type::kNull)); }
+  bool boolean(bool) { return add(start(Type::kBoolean)); }
+  bool number_integer(std::int64_t) { return add(start(Type::kNumber)); }
+  bool number_unsigned(std::uint64_t) { return add(start(Type::kNumber)); }
+  bool number_float(double, const std::string&) { return add(start(Type::kNumber)); }
+  bool string(const std::string& value) { return add(start(Type::kString, value)); }
+  bool binary(const nlohmann::json::binary_t&) { return false; }  // Not part of JSON text.
+  bool start_object(std::size_t) { return open(Type::kObject); }
+  bool end_object() { return close(); }
+  bool start_array(std::size_t) { return open(Type::kArray); }
+  bool end_array() { return close(); }
+
+  bool key(const std::string& name) {
+    key_ = name;
+    return true;
+  }
+
+  bool parse_error(std::size_t bytes_read, const std::string&, const std::exception& error) {
+    const std::string_view before = text_.substr(0, std::max<std::size_t>(bytes_read, 1) - 1);
+    error_ = located_error(before, "invalid JSON: ");
+    error_.message += syntax_error_cause(before, text_.substr(before.size()), error.what());
+    return false;
+  }
+
+ private:
+  JsonNode start(Type type, std::string text = {}) {
+    return {type, std::exchange(key_, {}), std::move(text), {}};
+  }
+
+  bool add(JsonNode node) {
+    if (open_.empty()) {
+      root_ = std::move(node);
+    } else if (open_.back().type == Type::kObject) {
+      open_.back().members.push_back(std::move(node));
+    }
+    return true;
+  }
+
+  bool open(Type type) {
+    open_.push_back(start(type));
+    if (open_.size() <= kJsonFileDepthMax) return true;
+    error_.message = "the JSON is nested more than " + std::to_string(kJsonFileDepthMax) + " deep";
+    return false;
+  }
+
+  bool close() {
+    JsonNode node = std::move(open_.back());
+    open_.pop_back();
+    return add(std::move(node));
+  }
+
+  std::string_view text_;
+  std::vector<JsonNode> open_;  // Unfinished arrays and objects, outermost first.
+  std::string key_;
+  JsonNode root_;
+  crdt::Error error_;
+};
+
+// Returns the path of a repeated key below `node`. Paths are built only on the way back, because a
+// long key with many members would otherwise be copied for each of them.
+std::optional<std::string> find_duplicate_key(const JsonNode& node) {
+  std::set<std::string_view> keys;
+  for (const JsonNode& member : node.members) {
+    if (!keys.insert(member.key).second) return '.' + member.key;
+    if (const auto inner = find_duplicate_key(member)) return '.' + member.key + *inner;
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::string_view JsonNode::type_name() const {
+  constexpr std::string_view kNames[] = {"null",     "a boolean", "a number",
+                                         "a string", "an array",  "an object"};
+  return kNames[static_cast<int>(type)];
+}
+
+crdt::Result<JsonNode> read_json_file(std::string_view bytes) {
+  const auto text = decode_json_text(bytes);
+  if (!text) return text.error();
+  if (trim(*text).empty()) return crdt::Error("the file is empty");
+  return JsonNodeBuilder(*text).build();
+}
+
+crdt::Result<nlohmann::json> parse_json_file(std::string_view bytes) {
+  const auto root = read_json_file(bytes);
+  if (!root) return root.error();
+  if (const auto path = find_duplicate_key(*root)) {
+    return crdt::Error('$' + *path + ": the key appears twice");
+  }
+  return {boost::system::in_place_value, nlohmann::json::parse(decode_json_text(bytes).value())};
+}
+
+}  // namespace slack

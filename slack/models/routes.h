@@ -1,0 +1,19 @@
+// The admin routes of the read models. See docs/read-models.md.
+#pragma once
+
+#include <vector>
+
+#include "slack/feature/route.h"
+#include "slack/models/read_models.h"
+
+namespace slack::incident {
+
+[[nodiscard]] std::vector<Route> model_routes();
+
+// One row for each item of the "models" that GET /models returns.
+[[nodiscard]] Table model_list_table(const nlohmann::json& models);
+
+void serve_model_route(FeatureContext& context, ReadModels& models, const RouteRequest& request,
+                       const Respond& respond);
+
+}  // namespace slack::incident

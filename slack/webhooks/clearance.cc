@@ -1,0 +1,47 @@
+#include "slack/webhooks/clearance.h"
+
+#include "slack/incident/model/audience.h"
+#include "slack/incident/model/incident.h"
+
+namespace slack::incident::webhooks {
+namespace {
+
+using Verdict = Clearance::Verdict;
+
+// A peer that is catching up can get an activity shortly before the change to its document.
+constexpr std::chrono::seconds kDocumentWait{10};
+// Slack normally says within two seconds whether a channel is private.
+constexpr std::chrono::seconds kPrivacyWait{60};
+
+}  // namespace
+
+Clearance clear(Pipeline& pipeline, const Delivery& delivery) {
+  FeatureContext& context = pipeline.context;
+  const Message& message = delivery.message;
+  const std::string key = message.incident.incident_key();
+  const bool forgotten = message.cause.time < context.horizon().of(key);
+  if (forgotten || !pipeline.subscription.contains(message.type)) return {Verdict::kWithhold};
+
+  const auto waited = pipeline.now() - delivery.queued_at;
+  const auto own = context.document(key);
+  if (!own) return {Verdict::kWait};
+  const bool behind = order_after(**own, {}).clock <= message.cause.order.clock;
+  if (behind && waited < kDocumentWait) return {Verdict::kWait};
+  const Incident incident = read_incident(**own, message.incident);
+  const bool declared = incident.declared;
+  const ChannelId current = incident.merged_into.value_or(message.incident);
+
+  if (!pipeline.endpoint.include_private) {
+    const Privacy privacy = privacy_of(context, current);
+    if (privacy == Privacy::kPrivate) return {Verdict::kWithhold};
+    if (privacy == Privacy::kUnknown) {
+      if (waited < kPrivacyWait) return {Verdict::kWait};
+      return {declared ? Verdict::kStuck : Verdict::kWithhold};
+    }
+  }
+  const auto document = context.document(current.incident_key());
+  if (!document) return {Verdict::kWait};
+  return {Verdict::kSend, current, *document};
+}
+
+}  // namespace slack::incident::webhooks

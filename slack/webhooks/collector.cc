@@ -1,0 +1,117 @@
+#include "slack/webhooks/collector.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "slack/feature/timeline_key.h"
+#include "slack/incident/model/incident.h"
+#include "slack/webhooks/follow_ups.h"
+#include "slack/work/key_scan.h"
+
+namespace slack::incident::webhooks {
+namespace {
+
+constexpr std::chrono::seconds kReviewDelay{1};  // Changes in a row share one read of the history.
+
+bool was_ever_declared(const crdt::Document& document) {
+  return !document.at(FieldId{FieldKind::kDeclared}.path()).empty();
+}
+
+}  // namespace
+
+bool Collector::collect(std::string_view key, std::uint64_t row) {
+  const crdt::WallTime time = timeline_time(key);
+  const auto covers = [&](const auto& type) { return type.second <= time; };
+  const auto id = ChannelId::from_key(timeline_document(key));
+  if (!id || std::ranges::none_of(pipeline_.subscription, covers)) return true;
+  if (pipeline_.outbox.full() || reviews_.size() >= pipeline_.limits.waiting) return false;
+  const auto value = pipeline_.context.record(key);
+  // The log reports a corrupt record again when it has been repaired.
+  if (!value || !*value || !is_activity(**value)) return true;
+  const auto activity = decode_activity(**value);
+  if (!activity) return true;
+  request_review(*id, *activity, row);
+  const auto document = pipeline_.context.document(id->incident_key());
+  if (!document || admits(*id, **document)) queue(messages_of(*id, *activity), row);
+  return true;
+}
+
+// Nobody asks Slack whether a channel without an incident is private.
+bool Collector::admits(const ChannelId& id, const crdt::Document& document) const {
+  return pipeline_.endpoint.include_private || was_ever_declared(document) ||
+         read_incident(document, id).merged_into.has_value();
+}
+
+void Collector::request_review(const ChannelId& id, const Activity& activity, std::uint64_t row) {
+  const Subscription& types = pipeline_.subscription;
+  const bool follow_ups = types.contains(kFollowUpCreated) || types.contains(kFollowUpFinished) ||
+                          types.contains(kFollowUpReopened);
+  for (const Event& event : activity.events) {
+    const bool declares = event.type == EventType::kDeclared;
+    if (!declares && !(follow_ups && concerns_follow_ups(event.type))) continue;
+    Review& review = reviews_.try_emplace(id, Review{row}).first->second;
+    if (declares || event.type == EventType::kResolved) review.milestone = activity.time;
+    schedule_.wait_until(id, pipeline_.now() + kReviewDelay);
+  }
+}
+
+std::optional<crdt::Instant> Collector::tick() {
+  if (reviews_.empty()) return std::nullopt;
+  const crdt::Instant now = pipeline_.now();
+  if (const auto id = schedule_.next(now, {})) {
+    schedule_.cancel(*id);
+    if (review(*id, reviews_.at(*id))) {
+      reviews_.erase(*id);
+    } else {
+      schedule_.wait_until(*id, now + kRepairWait);
+    }
+  }
+  const auto deadline = schedule_.deadline({});
+  return deadline ? std::optional(std::max(*deadline, now + kSlicePause)) : std::nullopt;
+}
+
+bool Collector::review(const ChannelId& id, const Review& review) {
+  const auto is_recent = [&](crdt::WallTime time) {
+    return pipeline_.age_of(time) < pipeline_.limits.give_up_after;
+  };
+  const auto document = pipeline_.context.document(id.incident_key());
+  if (!document || pipeline_.outbox.full()) return false;
+  if (!admits(id, **document)) return !review.milestone || !is_recent(*review.milestone);
+  // An incident whose phase was never set has no follow-ups.
+  const Incident incident = read_incident(**document, id);
+  if (!review.milestone && incident.phase.shown == nullptr) return true;
+  // Without the incidents that were merged into this one: their messages keep their own ids.
+  const auto history = load_history(pipeline_.context, id, crdt::Document());
+  if (!history) return false;
+  for (const Activity& activity : *history) {
+    if (review.milestone && !activity.command && is_recent(activity.time)) {
+      queue(messages_of(id, activity), review.row);
+    }
+  }
+  const auto created = pipeline_.subscription.find(kFollowUpCreated);
+  const bool selected = created != pipeline_.subscription.end();
+  queue(follow_up_messages(id, *history, selected ? created->second : crdt::WallTime{}),
+        review.row);
+  return true;
+}
+
+void Collector::queue(std::vector<Message> messages, std::uint64_t row) {
+  for (Message& message : messages) {
+    const auto type = pipeline_.subscription.find(message.type);
+    if (type == pipeline_.subscription.end() || message.cause.time < type->second) continue;
+    crdt::Bytes receipt = pipeline_.ledger.receipt_key(message);
+    if (pipeline_.ledger.has_receipt(receipt)) continue;
+    pipeline_.outbox.add(
+        {std::move(message), std::move(receipt), row, pipeline_.now(), pipeline_.now()});
+  }
+}
+
+std::optional<std::uint64_t> Collector::oldest_row() const {
+  std::optional<std::uint64_t> oldest = pipeline_.outbox.oldest_row();
+  for (const auto& [id, review] : reviews_) {
+    oldest = std::min(oldest.value_or(review.row), review.row);
+  }
+  return oldest;
+}
+
+}  // namespace slack::incident::webhooks

@@ -1,0 +1,23 @@
+// Outgoing webhooks. See docs/webhooks.md.
+//
+// Each endpoint is a feature of its own, named "webhook:<name>". It has its own log cursor and
+// owner, and only the peers that have the endpoint announce it and can own it. The feature
+// "webhooks" runs on every peer, serves the listing and holds the counters.
+#pragma once
+
+#include <cstddef>
+#include <vector>
+
+#include "slack/feature/feature.h"
+#include "slack/webhooks/pipeline.h"
+
+namespace slack::incident::webhooks {
+
+inline constexpr std::size_t kEndpointsMax = 16;
+inline constexpr std::size_t kEndpointNameBytesMax = 24;  // A feature's name has at most 32.
+
+// Later changes to the endpoints' settings take effect, but a change of names needs new features.
+void add_features(Features& features, const std::vector<WebhookEndpoint>& endpoints,
+                  Limits limits = {});
+
+}  // namespace slack::incident::webhooks

@@ -1,0 +1,23 @@
+// Derives the life of an incident's follow-ups from its history.
+//
+// A task becomes a follow-up when it is open while the incident is resolved, and then stays one.
+// The result depends only on the history, so it includes the tasks that another side of a partition
+// added or finished.
+#pragma once
+
+#include <vector>
+
+#include "slack/incident/model/history.h"
+#include "slack/webhooks/message.h"
+
+namespace slack::incident::webhooks {
+
+// Whether an event of this type can change the result of follow_up_messages().
+[[nodiscard]] bool concerns_follow_ups(EventType type);
+
+// Returns the messages in causal order. Each task has at most one followup.created: the first one
+// at or after `since`.
+[[nodiscard]] std::vector<Message> follow_up_messages(const ChannelId& incident,
+                                                      const History& history, crdt::WallTime since);
+
+}  // namespace slack::incident::webhooks

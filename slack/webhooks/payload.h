@@ -1,0 +1,29 @@
+// The signed request for a message. docs/webhooks.md describes it.
+#pragma once
+
+#include <string_view>
+
+#include "slack/feature/settings.h"
+#include "slack/feature/web_post.h"
+#include "slack/incident/settings/settings.h"
+#include "slack/webhooks/message.h"
+
+namespace slack::incident::webhooks {
+
+// The incident's state at the time of an attempt.
+struct Snapshot {
+  const ChannelId& id;
+  const crdt::Document& document;
+  const Settings& settings;
+  std::string_view console_url;
+};
+
+// The value of the webhook-id header.
+[[nodiscard]] inline std::string id_text(const Message& message) {
+  return "msg_" + to_string(message.id);
+}
+
+[[nodiscard]] WebPost request_for(const WebhookEndpoint& endpoint, const Message& message,
+                                  const Snapshot& snapshot, crdt::WallTime now);
+
+}  // namespace slack::incident::webhooks
