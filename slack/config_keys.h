@@ -5,10 +5,10 @@
 
 #include "crdt/base/result.h"
 
-namespace slack::incident {
+namespace slack {
 
 // Checks a value before it is stored under a config key. Accepts any value for other keys. An error
 // starts with the JSON path of the invalid value.
 [[nodiscard]] crdt::Result<void> validate_config(std::string_view key, std::string_view json);
 
-}  // namespace slack::incident
+}  // namespace slack

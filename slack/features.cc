@@ -1,7 +1,10 @@
 #include "slack/features.h"
 
+#include "slack/alerts/feature.h"
+#include "slack/api/feature.h"
 #include "slack/chat/feature.h"
 #include "slack/install/feature.h"
+#include "slack/models/feature.h"
 #include "slack/persona/feature.h"
 #include "slack/webhooks/feature.h"
 
@@ -22,8 +25,12 @@ Scopes scopes_of(const Features& features) {
 
 Features make_features(const std::vector<WebhookEndpoint>& webhooks) {
   Features features;
-  incident::add_features(features);
-  incident::webhooks::add_features(features, webhooks);
+  auto read_models = std::make_unique<models::ModelFeature>();
+  chat::add_features(features, &read_models->models());
+  features.push_back(api::make_api_feature());
+  features.push_back(std::move(read_models));
+  features.push_back(alerts::make_alert_feature());
+  webhooks::add_features(features, webhooks);
   features.push_back(persona::make_feature());
   features.push_back(install::make_feature(scopes_of(features)));  // Must stay last.
   return features;

@@ -26,7 +26,7 @@ constexpr NamedSection kNamedSections[] = {
 
 // The parts of the file that are one config key each.
 constexpr std::pair<std::string_view, std::string_view> kSingleSections[] = {
-    {"settings", slack::incident::kSettingsKey}, {"alerts", slack::incident::alerts::kRulesKey}};
+    {"settings", slack::incident::kSettingsKey}, {"alerts", slack::alerts::kRulesKey}};
 
 crdt::Result<void> plan_key(const std::string& key, const std::string& path,
                             const nlohmann::json& value, const StoredSettings& stored,
@@ -84,7 +84,7 @@ nlohmann::json value_after(const ApplyPlan& plan, const StoredSettings& stored,
 
 void warn_unless_severity(const slack::incident::Settings& settings, const std::string& path,
                           const std::string& value, ApplyPlan& plan) {
-  if (value.empty() || slack::incident::alerts::find_severity(settings, value) != nullptr) return;
+  if (value.empty() || slack::alerts::find_severity(settings, value) != nullptr) return;
   plan.warnings.push_back(path + ": \"" + value + "\" is not a configured severity");
 }
 
@@ -104,10 +104,10 @@ void warn_of_unknown_severities(const nlohmann::json& file,
 void warn_of_alert_rules(const StoredSettings& stored, const slack::incident::Settings& settings,
                          ApplyPlan& plan) {
   namespace incident = slack::incident;
-  const auto rules = incident::alerts::parse_rules(
-      slack::json_text(value_after(plan, stored, std::string(incident::alerts::kRulesKey))));
+  const auto rules = slack::alerts::parse_rules(
+      slack::json_text(value_after(plan, stored, std::string(slack::alerts::kRulesKey))));
   for (std::size_t i = 0; rules && i < rules->rules.size(); ++i) {
-    const incident::alerts::Rule& rule = rules->rules[i];
+    const slack::alerts::Rule& rule = rules->rules[i];
     const std::string path = "$.alerts.rules[" + std::to_string(i) + ']';
     warn_unless_severity(settings, path + ".severity", rule.severity, plan);
     const std::string key = std::string(incident::kPlaybookKeyPrefix) + rule.playbook;
@@ -138,7 +138,7 @@ crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file, const StoredSetti
                                    bool prune) {
   if (!file.is_object()) return crdt::Error("$: expected an object");
   std::optional<crdt::Error> error;
-  const slack::incident::ValueReader root(file, error);
+  const slack::ValueReader root(file, error);
   if (root["version"].present() && file["version"] != 1) {
     root["version"].fail("this release reads version 1");
   }

@@ -51,7 +51,7 @@ crdt::Result<void> check_config_value(std::string_view key, std::string_view jso
     return crdt::Error("a value can have at most " + std::to_string(crdt::kValueBytesMax) +
                        " bytes as JSON");
   }
-  return slack::incident::validate_config(key, json);
+  return slack::validate_config(key, json);
 }
 
 std::string config_document_key(std::string_view key) {

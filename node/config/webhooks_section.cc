@@ -10,7 +10,7 @@
 namespace node {
 namespace {
 
-namespace hooks = slack::incident::webhooks;
+namespace hooks = slack::webhooks;
 
 constexpr std::size_t kWebhookPatternsMax = 64;  // More than there are event types.
 

@@ -32,7 +32,7 @@ std::string event_json(crdt::BytesView key, const slack::incident::Activity& act
   json.begin_object().field("id",
                             std::string(incident) + '/' + request + '/' + std::to_string(index));
   json.field("incident", incident).field("version", request_version(key, activity));
-  slack::incident::webhooks::write_event_fields(json, activity, activity.events.at(index), index);
+  slack::webhooks::write_event_fields(json, activity, activity.events.at(index), index);
   json.end_object();
   return out;
 }

@@ -177,7 +177,7 @@ class Replica::Impl {
     for (const auto& host : features_) {
       host->add_to(status);
       slack::Backlog backlog = host->feature().backlog();
-      if (host->manifest().name == slack::incident::kBoardFeature) {
+      if (host->manifest().name == slack::chat::kBoardFeature) {
         status.boards = {std::move(backlog), !core_.read_only()};
       } else if (backlog.waiting > 0 || !backlog.refused.empty()) {
         status.backlogs.emplace(host->manifest().name, std::move(backlog));

@@ -107,7 +107,7 @@ void SlackCalls::track_outage(crdt::Instant now, const OutageKey& key, const std
   Outage& outage = outages_.try_emplace(key, Outage{.first_channel = channel}).first->second;
   if (outage.failures == 0 && !channel.empty() && channel == outage.first_channel) return;
   if (outage.until > now) return;  // Concurrent calls count as one failure.
-  outage.until = now + slack::backoff(++outage.failures, kProbeIntervalMax);
+  outage.until = now + slack::work::backoff(++outage.failures, kProbeIntervalMax);
 }
 
 bool SlackCalls::steps_aside(crdt::Instant now) {

@@ -86,7 +86,7 @@ PostClient& OutboundServices::post_client() {
   const auto trust = TlsTrust::load();
   if (!trust) log_.write(Level::kError, "webhooks cannot use HTTPS: " + trust.error().message);
   constexpr std::size_t kActiveMax =
-      slack::incident::webhooks::kEndpointsMax * slack::incident::webhooks::kRequestsInFlightMax;
+      slack::webhooks::kEndpointsMax * slack::webhooks::kRequestsInFlightMax;
   posts_ = std::make_unique<PostClient>(
       io_, trust ? *trust : TlsTrust(), kActiveMax,
       [this](PostAnswer answer) { static_cast<void>(intake_.submit(std::move(answer))); });

@@ -19,7 +19,7 @@ namespace {
 // A receipt has the time of its event. After a late delivery it can expire before it is replicated.
 bool is_webhook_receipt(crdt::BytesView key) {
   return crdt::kind_of(key) == slack::kTimelineKind &&
-         slack::timeline_document(key).starts_with(slack::incident::webhooks::kLedgerKeyPrefix);
+         slack::timeline_document(key).starts_with(slack::webhooks::kLedgerKeyPrefix);
 }
 
 bool is_record(crdt::BytesView row) {

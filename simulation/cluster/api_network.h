@@ -46,7 +46,7 @@ class ApiNetwork {
  public:
   static constexpr const char* kToken = "xoxb-simulation";
   static constexpr Duration kTimeout = 10s;     // As node/net/slack_client.h.
-  static constexpr Duration kDoneWithin = 25s;  // Below slack::incident::kCallEnds.
+  static constexpr Duration kDoneWithin = 25s;  // Below slack::chat::kCallEnds.
 
   using OnAnswer = std::function<void(node::ApiAnswer answer)>;
 

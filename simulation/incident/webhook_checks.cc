@@ -133,7 +133,7 @@ std::optional<Failure> audit_webhooks(const Plan& plan, Cluster& cluster, NodeIn
       const auto status = document.leaves.find("status");
       if (failure || !key.starts_with("webhook/") || status == document.leaves.end()) continue;
       const crdt::Leaf& latest = *std::ranges::max_element(status->second, {}, &crdt::Leaf::rank);
-      using slack::incident::webhooks::EndpointStatus;
+      using slack::webhooks::EndpointStatus;
       if (slack::unpack<EndpointStatus>(latest.value).waiting == 0) continue;
       failure = Failure{"liveness", "after healing no webhook waits", key};
     }

@@ -89,9 +89,9 @@ void ModelWorkload::note_crash(NodeIndex node) {
   if (cluster_.running(node) || !cluster_.belongs(node)) return;
   try {
     node::Store& store = cluster_.store(node);
-    const auto state = crdt::LocalRows(store.begin(), "models").get(slack::incident::kStateRow);
+    const auto state = crdt::LocalRows(store.begin(), "models").get(slack::models::kStateRow);
     store.abort();
-    if (state && *state && slack::incident::ReplayState::decode(**state).back_filling()) {
+    if (state && *state && slack::models::ReplayState::decode(**state).back_filling()) {
       coverage_.reach(Mark::kCrashInBackFill);
     }
   } catch (const std::runtime_error&) {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 namespace {
 
 constexpr std::chrono::hours kLateDeliveryMax{1};  // Covers group_interval and retries.
@@ -56,4 +56,4 @@ bool are_duplicates(const Episode& a, const Episode& b) {
   return overlap && closure_extends_to(a, b) && closure_extends_to(b, a);
 }
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

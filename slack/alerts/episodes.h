@@ -3,7 +3,7 @@
 
 #include "slack/alerts/group.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 
 // Whether the first delivery of an alert, at `now`, can have been delayed past the episode's end.
 // Otherwise the alert was probably silenced until now, and needs attention.
@@ -23,4 +23,4 @@ namespace slack::incident::alerts {
   return id.fingerprint == ended.fingerprint && (id.start == ended.start || id.start < end);
 }
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

@@ -11,7 +11,7 @@
 #include "slack/incident/vocabulary/alert_source.h"
 #include "slack/work/key_scan.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 namespace {
 
 constexpr std::string_view kAlertmanagerPath = "/api/v1/alerts/alertmanager";
@@ -100,7 +100,7 @@ class AlertFeature final : public Feature {
       repair(next.key(), next.mapped());
     }
     if (due_.empty()) return std::nullopt;
-    return std::max<crdt::Instant>(due_.begin()->first, now + kSlicePause);
+    return std::max<crdt::Instant>(due_.begin()->first, now + work::kSlicePause);
   }
 
  private:
@@ -119,7 +119,8 @@ class AlertFeature final : public Feature {
   void schedule(const std::string& key, std::uint64_t row) {
     if (!repairs_.emplace(key, row).second) return;
     const bool waits = key != kUnmatchedKey && !context_->owns(key);
-    due_.emplace(context_->now().steady + (waits ? MergeQueue::kOwnerWait : kSlicePause), key);
+    due_.emplace(context_->now().steady + (waits ? MergeQueue::kOwnerWait : work::kSlicePause),
+                 key);
   }
 
   void repair(const std::string& key, std::uint64_t row) {
@@ -142,4 +143,4 @@ class AlertFeature final : public Feature {
 
 std::unique_ptr<Feature> make_alert_feature() { return std::make_unique<AlertFeature>(); }
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

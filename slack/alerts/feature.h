@@ -5,8 +5,8 @@
 
 #include "slack/feature/feature.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 
 [[nodiscard]] std::unique_ptr<Feature> make_alert_feature();
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

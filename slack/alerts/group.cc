@@ -6,7 +6,7 @@
 #include "slack/feature/packed.h"
 #include "slack/incident/model/incident.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 namespace {
 
 constexpr int kMergeChainMax = 8;  // Ends a cycle, which merges of channels can make.
@@ -131,4 +131,4 @@ void keep_newest_episodes(crdt::Edit& edit, std::size_t count) {
   }
 }
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

@@ -18,10 +18,11 @@
 #include <vector>
 
 #include "slack/alerts/payload.h"
+#include "slack/alerts/scope.h"
 #include "slack/feature/context.h"
 #include "slack/incident/model/channel_key.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 
 inline constexpr std::string_view kGroupKeyPrefix = "alert/g/";
 inline constexpr std::string_view kGroupPath = "c/alerts";
@@ -77,4 +78,4 @@ struct Group {
 // Removes all but the `count` most recently opened episodes.
 void keep_newest_episodes(crdt::Edit& edit, std::size_t count);
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

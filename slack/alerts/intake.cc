@@ -10,7 +10,7 @@
 #include "slack/alerts/wording.h"
 #include "slack/incident/view/phrases.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 namespace {
 
 using Alerts = std::vector<const Alert*>;
@@ -218,4 +218,4 @@ crdt::Result<Receipt> receive(const Intake& intake, const Payload& payload) {
   return receipt;
 }
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

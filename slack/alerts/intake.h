@@ -7,7 +7,7 @@
 #include "slack/alerts/rules.h"
 #include "slack/feature/context.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 
 inline constexpr std::size_t kListedAlertsMax = 50;  // On one timeline. People must still read it.
 
@@ -29,4 +29,4 @@ struct Intake {
 // After an error, part of the delivery may be stored. Repeating it completes the rest.
 [[nodiscard]] crdt::Result<Receipt> receive(const Intake& intake, const Payload& payload);
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

@@ -11,7 +11,7 @@
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 namespace {
 
 using std::chrono::milliseconds;
@@ -142,4 +142,4 @@ std::string_view label_value(const Labels& labels, std::string_view name) {
   return {};
 }
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

@@ -12,7 +12,7 @@
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 
 using Labels = std::map<std::string, std::string, std::less<>>;
 
@@ -55,4 +55,4 @@ struct Payload {
 // Returns "" if there is no such entry. The name's case does not matter.
 [[nodiscard]] std::string_view label_value(const Labels& labels, std::string_view name);
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

@@ -6,7 +6,7 @@
 #include "slack/incident/links/merge.h"
 #include "slack/incident/model/incident.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 namespace {
 
 // The smaller name remains, so peers that merge in different orders make no cycle.
@@ -88,4 +88,4 @@ void follow_merges(FeatureContext& context, const ChannelId& id) {
   }
 }
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

@@ -4,11 +4,12 @@
 
 #include <string>
 
+#include "slack/alerts/scope.h"
 #include "slack/feature/context.h"
 #include "slack/incident/model/channel_key.h"
 #include "slack/incident/settings/settings.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 
 // Merges duplicate episodes, and notes resolutions that arrived apart from their firing.
 void reconcile_group(FeatureContext& context, const Settings& settings, const std::string& key);
@@ -17,4 +18,4 @@ void reconcile_group(FeatureContext& context, const Settings& settings, const st
 // extends a `forget` to the incidents that were merged into this one.
 void follow_merges(FeatureContext& context, const ChannelId& id);
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

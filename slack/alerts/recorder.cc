@@ -10,7 +10,7 @@
 #include "slack/incident/change/lifecycle.h"
 #include "slack/incident/settings/store.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 namespace {
 
 // Another peer may repeat the opening at any later time. With the lowest rank, its values neither
@@ -204,4 +204,4 @@ std::string Recorder::name_on_timeline(const Episode& episode, const FiringId& i
   return {};
 }
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

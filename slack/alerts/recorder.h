@@ -13,7 +13,7 @@
 #include "slack/alerts/rules.h"
 #include "slack/incident/change/draft.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 
 inline constexpr std::size_t kEpisodesKept =
     5;  // Per group. Deliveries are minutes late, not days.
@@ -84,4 +84,4 @@ class Recorder {
   bool failed_ = false;
 };
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

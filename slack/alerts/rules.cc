@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/inbound/read_id.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/json/json_reader.h"
@@ -10,7 +11,7 @@
 #include "slack/text/unicode.h"
 #include "slack/text/utf8.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 namespace {
 
 constexpr std::size_t kRulesMax = 100;  // About as many as fit in a config value.
@@ -75,7 +76,7 @@ std::vector<std::string> read_patterns(const ValueReader& value) {
 
 void read_people(const ValueReader& item, Rule& rule) {
   constexpr std::string_view kPerson = R"(the id of a user or a user group, such as "U012AB3CD")";
-  if (item["lead"].present()) rule.lead = item["lead"].id("UWS", kPerson);
+  if (item["lead"].present()) rule.lead = read_slack_id(item["lead"], "UWS", kPerson);
   for (const std::string& key : keys_of(item["roles"])) {
     const ValueReader holder = item["roles"][key];
     const std::string role = casefold(trim(key));
@@ -84,7 +85,7 @@ void read_people(const ValueReader& item, Rule& rule) {
                   " characters and no slash");
     }
     if (role == "lead") holder.fail(R"(put "lead" beside "roles", not in it)");
-    rule.roles[role] = holder.id("UWS", kPerson);
+    rule.roles[role] = read_slack_id(holder, "UWS", kPerson);
   }
   if (rule.roles.size() > kRuleRolesMax) {
     item["roles"].fail("a rule has at most " + std::to_string(kRuleRolesMax) + " roles");
@@ -107,7 +108,8 @@ Rule read_rule(const ValueReader& item) {
     if (!is_setting_name(rule.playbook)) playbook.fail(kSettingNameRule);
   }
   if (item["workspace"].present()) {
-    rule.workspace = item["workspace"].id("T", R"(a workspace's id, such as "T012AB3CD")");
+    rule.workspace =
+        read_slack_id(item["workspace"], "T", R"(a workspace's id, such as "T012AB3CD")");
   }
   read_people(item, rule);
   const bool has_user =
@@ -169,4 +171,4 @@ const Severity* severity_for(const Settings& settings, const Rule& rule, const L
   return nullptr;
 }
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

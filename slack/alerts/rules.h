@@ -8,10 +8,11 @@
 #include <vector>
 
 #include "slack/alerts/payload.h"
+#include "slack/alerts/scope.h"
 #include "slack/incident/model/channel_key.h"
 #include "slack/incident/settings/settings.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 
 inline constexpr std::string_view kRulesKey = "incident/alerts";
 
@@ -50,4 +51,4 @@ struct Rules {
 [[nodiscard]] const Severity* severity_for(const Settings& settings, const Rule& rule,
                                            const Labels& labels);
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

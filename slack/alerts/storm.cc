@@ -5,7 +5,7 @@
 #include "slack/alerts/episodes.h"
 #include "slack/incident/view/phrases.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 namespace {
 
 constexpr std::string_view kOpenedKey = "alert/opened";
@@ -77,4 +77,4 @@ ChannelId add_to_summary(Recorder& summary, const StormLimit& limit, const Repor
   return episode.incident;
 }
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

@@ -9,7 +9,7 @@
 
 #include "slack/alerts/recorder.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 
 inline constexpr std::size_t kSummaryGroupsMax = 200;  // Listed on one summary's timeline.
 
@@ -29,4 +29,4 @@ inline constexpr std::size_t kSummaryGroupsMax = 200;  // Listed on one summary'
 ChannelId add_to_summary(Recorder& summary, const StormLimit& limit, const Report& entry,
                          const Opening& capped);
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

@@ -6,7 +6,7 @@
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 namespace {
 
 void drop_oldest_unmatched(crdt::Edit& edit, std::size_t kept) {
@@ -56,4 +56,4 @@ std::set<std::string> groups_with_unmatched(FeatureContext& context) {
   return groups;
 }
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

@@ -10,7 +10,7 @@
 
 #include "slack/alerts/recorder.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 
 inline constexpr std::string_view kUnmatchedKey = "alert/unmatched";
 inline constexpr std::size_t kUnmatchedMax = 500;  // Beyond this, the oldest are dropped.
@@ -25,4 +25,4 @@ void apply_unmatched(FeatureContext& context, Recorder& recorder);
 // Returns the keys of the groups that have kept resolutions.
 [[nodiscard]] std::set<std::string> groups_with_unmatched(FeatureContext& context);
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

@@ -3,13 +3,14 @@
 #include <algorithm>
 
 #include "crdt/base/bytes.h"
+#include "slack/alerts/scope.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/ascii.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 namespace {
 
 // Together, these keep an alert within one paragraph of a Slack message.
@@ -103,4 +104,4 @@ std::string alert_text(const Alert& alert) {
   return text;
 }
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

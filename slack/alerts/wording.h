@@ -7,7 +7,7 @@
 
 #include "slack/alerts/payload.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 
 using AlertList = std::span<const Alert* const>;
 
@@ -20,4 +20,4 @@ using AlertList = std::span<const Alert* const>;
 // links.
 [[nodiscard]] std::string alert_text(const Alert& alert);
 
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

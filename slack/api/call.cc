@@ -3,7 +3,7 @@
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/links/links.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 ApiResult<LoadedIncident> load_incident(const ApiRequest& call, ChannelId id) {
   constexpr int kMergesFollowedMax = 8;  // Two sides of a partition can make a cycle.
@@ -55,4 +55,4 @@ ApiResult<History> history_for(const ApiRequest& call, const LoadedIncident& inc
   return *std::move(history);
 }
 
-}  // namespace slack::incident
+}  // namespace slack::api

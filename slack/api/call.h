@@ -9,7 +9,7 @@
 #include "slack/incident/model/history.h"
 #include "slack/users/people.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 struct ApiRequest {
   FeatureContext& context;
@@ -46,4 +46,4 @@ using ApiResult = boost::system::result<T, RouteResponse>;
   return crdt::to_hex(crdt::big_endian(version));
 }
 
-}  // namespace slack::incident
+}  // namespace slack::api

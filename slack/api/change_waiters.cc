@@ -4,7 +4,7 @@
 
 #include "slack/api/inputs.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 void ChangeWaiters::serve(const ApiRequest& call, const Respond& respond) {
   const Inputs in(call, Inputs::Source::kQuery, {"version", "incident"});
@@ -50,4 +50,4 @@ std::optional<crdt::Instant> ChangeWaiters::tick(std::uint64_t list_version) {
   return waiters_.empty() ? std::nullopt : std::optional(waiters_.front().until);
 }
 
-}  // namespace slack::incident
+}  // namespace slack::api

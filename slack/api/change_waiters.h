@@ -10,7 +10,7 @@
 
 #include "slack/api/call.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 class ChangeWaiters {
  public:
@@ -39,4 +39,4 @@ class ChangeWaiters {
   std::optional<std::pair<std::uint64_t, std::uint64_t>> checked_;
 };
 
-}  // namespace slack::incident
+}  // namespace slack::api

@@ -7,7 +7,7 @@
 #include "slack/api/typed_command.h"
 #include "slack/api/writes.h"
 
-namespace slack::incident {
+namespace slack::api {
 namespace {
 
 struct ApiRoute {
@@ -88,4 +88,4 @@ class ApiFeature final : public Feature {
 
 std::unique_ptr<Feature> make_api_feature() { return std::make_unique<ApiFeature>(); }
 
-}  // namespace slack::incident
+}  // namespace slack::api

@@ -5,8 +5,8 @@
 
 #include "slack/feature/feature.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 [[nodiscard]] std::unique_ptr<Feature> make_api_feature();
 
-}  // namespace slack::incident
+}  // namespace slack::api

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/inbound/read_id.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/json/json_file.h"
 #include "slack/outbound/markup.h"
@@ -10,7 +11,7 @@
 #include "slack/text/comma_list.h"
 #include "slack/text/unicode.h"
 
-namespace slack::incident {
+namespace slack::api {
 namespace {
 
 constexpr std::size_t kInputWordCharsMax = 65;  // "@" and a token's name.
@@ -110,7 +111,7 @@ Inputs::Text Inputs::person(const ValueReader& value) const {
   std::string word = value.text(1, kInputWordCharsMax);
   if (to_lower(word) == kMe) return call_.request.caller.actor();
   if (is_token_actor(word)) return word;
-  return value.id("UWS", R"("me", a Slack user id, or "@" and the name of a token)");
+  return read_slack_id(value, "UWS", R"("me", a Slack user id, or "@" and the name of a token)");
 }
 
 std::vector<std::string> Inputs::people(const ValueReader& value) const {
@@ -131,4 +132,4 @@ std::optional<RouteResponse> Inputs::refusal() const {
   return error_response(400, names_parameter ? "parameter " + message.substr(2) : message);
 }
 
-}  // namespace slack::incident
+}  // namespace slack::api

@@ -11,7 +11,7 @@
 #include "slack/incident/model/click.h"
 #include "slack/json/value_reader.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 // After an error, methods return harmless values. Each returns nothing for an absent or null value.
 class Inputs {
@@ -52,4 +52,4 @@ class Inputs {
   ValueReader root_{json_, error_};
 };
 
-}  // namespace slack::incident
+}  // namespace slack::api

@@ -6,7 +6,7 @@
 #include "slack/work/key_scan.h"
 #include "slack/work/schedule.h"
 
-namespace slack::incident {
+namespace slack::api {
 namespace {
 
 constexpr std::size_t kIncidentsPerIndexSlice = 32;  // About a millisecond.
@@ -46,14 +46,14 @@ std::optional<crdt::Instant> ListService::update_index(bool urgent) {
   if (!urgent && now < *next_slice_) return next_slice_;
   has_run_ = true;
   if (!round_end_) round_end_ = context_.log_head();
-  if (!index_.advance(kIncidentsPerIndexSlice)) paused_until_ = now + kRepairWait;
+  if (!index_.advance(kIncidentsPerIndexSlice)) paused_until_ = now + work::kRepairWait;
   if (index_.covers(*round_end_)) {
     round_end_.reset();
     if (index_.covers(context_.log_head())) return next_slice_ = std::nullopt;
     // Chasing the end of a growing log would read a whole incident for every command.
     if (!urgent) return next_slice_ = now + kIndexEvery;
   }
-  return next_slice_ = waiting_.empty() ? now + kSlicePause : now;
+  return next_slice_ = waiting_.empty() ? now + work::kSlicePause : now;
 }
 
 std::optional<crdt::Instant> ListService::tick(bool watched) {
@@ -71,4 +71,4 @@ std::optional<crdt::Instant> ListService::tick(bool watched) {
   return waiting_.empty() ? deadline : now;
 }
 
-}  // namespace slack::incident
+}  // namespace slack::api

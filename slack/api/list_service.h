@@ -6,7 +6,7 @@
 
 #include "slack/api/listing.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 class ListService {
  public:
@@ -45,4 +45,4 @@ class ListService {
   bool has_run_ = false;
 };
 
-}  // namespace slack::incident
+}  // namespace slack::api

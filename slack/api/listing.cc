@@ -8,7 +8,7 @@
 #include "slack/incident/grammar/verbs.h"
 #include "slack/text/unicode.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 ApiResult<Listing> Listing::parse(const ApiRequest& call) {
   const Inputs in(call, Inputs::Source::kQuery,
@@ -86,4 +86,4 @@ RouteResponse Listing::response(FeatureContext& context, const Settings& setting
        {"version", version_text(version_.value_or(0))}});
 }
 
-}  // namespace slack::incident
+}  // namespace slack::api

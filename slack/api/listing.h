@@ -9,7 +9,7 @@
 #include "slack/api/call.h"
 #include "slack/api/index/index.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 class Listing {
  public:
@@ -46,4 +46,4 @@ class Listing {
   std::vector<std::pair<std::string, IncidentSummary>> found_;
 };
 
-}  // namespace slack::incident
+}  // namespace slack::api

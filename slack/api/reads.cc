@@ -8,7 +8,7 @@
 #include "slack/text/calendar.h"
 #include "slack/text/unicode.h"
 
-namespace slack::incident {
+namespace slack::api {
 namespace {
 
 constexpr std::size_t kPeopleReadMax = 5'000;  // A few milliseconds of work.
@@ -108,9 +108,9 @@ RouteResponse get_people(const ApiRequest& call) {
   const Caller& caller = call.request.caller;
   nlohmann::json people = nlohmann::json::array();
   for (const std::string& key :
-       call.context.document_keys(kPersonKeyPrefix, {}, caller.guest ? 0 : kPeopleReadMax)) {
-    const std::string id = key.substr(kPersonKeyPrefix.size());
-    const Person person = find_person(call.context, id).value_or(Person{});
+       call.context.document_keys(users::kPersonKeyPrefix, {}, caller.guest ? 0 : kPeopleReadMax)) {
+    const std::string id = key.substr(users::kPersonKeyPrefix.size());
+    const users::Person person = users::find_person(call.context, id).value_or(users::Person{});
     const bool colleague = caller.user.empty() || person.installation == caller.team ||
                            person.installation == caller.enterprise;
     if (!colleague || person.name.empty()) continue;
@@ -121,4 +121,4 @@ RouteResponse get_people(const ApiRequest& call) {
   return json_response({{"people", std::move(people)}});
 }
 
-}  // namespace slack::incident
+}  // namespace slack::api

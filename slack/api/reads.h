@@ -3,7 +3,7 @@
 
 #include "slack/api/call.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 [[nodiscard]] RouteResponse get_incident(const ApiRequest& call);
 [[nodiscard]] RouteResponse get_tasks(const ApiRequest& call);
@@ -12,4 +12,4 @@ namespace slack::incident {
 [[nodiscard]] RouteResponse get_settings(const ApiRequest& call);
 [[nodiscard]] RouteResponse get_people(const ApiRequest& call);
 
-}  // namespace slack::incident
+}  // namespace slack::api

@@ -5,7 +5,7 @@
 #include "slack/incident/view/phrases.h"
 #include "slack/text/calendar.h"
 
-namespace slack::incident {
+namespace slack::api {
 namespace {
 
 nlohmann::json text_or_null(std::string_view text) {
@@ -160,4 +160,4 @@ nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<cr
   return out;
 }
 
-}  // namespace slack::incident
+}  // namespace slack::api

@@ -7,7 +7,7 @@
 #include "slack/incident/model/tasks.h"
 #include "slack/outbound/markup.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 class Renderer {
  public:
@@ -32,10 +32,10 @@ class Renderer {
   [[nodiscard]] nlohmann::json conflict(const crdt::Document& document, const Conflict& conflict);
 
   const Settings& settings_;
-  NameCache names_;
+  users::NameCache names_;
 };
 
 // Identifies one of a conflict's values.
 [[nodiscard]] std::string choice_of(const crdt::Leaf& leaf);
 
-}  // namespace slack::incident
+}  // namespace slack::api

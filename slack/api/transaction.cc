@@ -7,7 +7,7 @@
 #include "slack/incident/settings/store.h"
 #include "slack/incident/view/change_reply.h"
 
-namespace slack::incident {
+namespace slack::api {
 namespace {
 
 crdt::RequestId api_request_id(const ApiRequest& call) {
@@ -122,4 +122,4 @@ RouteResponse ApiTransaction::finish(RouteResponse response) const {
   return response;
 }
 
-}  // namespace slack::incident
+}  // namespace slack::api

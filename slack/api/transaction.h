@@ -12,7 +12,7 @@
 #include "slack/incident/change/draft.h"
 #include "slack/outbound/blocks.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 inline constexpr std::size_t kIdempotencyKeyBytesMax = 255;
 inline constexpr std::chrono::hours kIdempotencyWindow{24};
@@ -53,4 +53,4 @@ class ApiTransaction {
   Message reply_;
 };
 
-}  // namespace slack::incident
+}  // namespace slack::api

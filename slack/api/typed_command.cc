@@ -6,7 +6,7 @@
 #include "slack/incident/change/apply.h"
 #include "slack/incident/respond.h"
 
-namespace slack::incident {
+namespace slack::api {
 namespace {
 
 // Returns why the API cannot run the command, or "".
@@ -67,4 +67,4 @@ RouteResponse post_command(const ApiRequest& call) {
                      {"changed", transaction.changed()}}));
 }
 
-}  // namespace slack::incident
+}  // namespace slack::api

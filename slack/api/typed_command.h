@@ -3,8 +3,8 @@
 
 #include "slack/api/call.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 [[nodiscard]] RouteResponse post_command(const ApiRequest& call);
 
-}  // namespace slack::incident
+}  // namespace slack::api

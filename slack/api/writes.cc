@@ -6,6 +6,7 @@
 #include "slack/api/render.h"
 #include "slack/api/transaction.h"
 #include "slack/feature/workspaces.h"
+#include "slack/inbound/read_id.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/channel_request.h"
 #include "slack/incident/change/lifecycle.h"
@@ -13,7 +14,7 @@
 #include "slack/text/ascii.h"
 #include "slack/text/utf8.h"
 
-namespace slack::incident {
+namespace slack::api {
 namespace {
 
 using FieldWrites = std::vector<SetField>;
@@ -41,7 +42,7 @@ RouteResponse write_fields(const ApiRequest& call, const LoadedIncident& inciden
 std::string edited_markup(const ApiRequest& call, const crdt::Document& document, const FieldId& id,
                           const std::string& plain) {
   const crdt::Leaf* stored = read_field(document, id.path()).shown;
-  NameCache names(call.context);
+  users::NameCache names(call.context);
   return markup_from_plain(plain, stored == nullptr ? "" : value_of(document, id, *stored),
                            std::ref(names));
 }
@@ -90,7 +91,8 @@ void add_assignee_writes(const std::string& task, const std::vector<std::string>
 // Returns the tenant in which a new incident gets its channel. It is empty for the default one.
 Tenant tenant_for(const ApiRequest& call, const ValueReader& workspace) {
   const Caller& caller = call.request.caller;
-  const std::string named = workspace.present() ? workspace.id("T", "a workspace id") : "";
+  const std::string named =
+      workspace.present() ? read_slack_id(workspace, "T", "a workspace id") : "";
   if (!caller.user.empty()) {
     if (!named.empty() && named != caller.team) workspace.fail("must be your own workspace");
     Tenant tenant{caller.team, caller.enterprise};
@@ -280,4 +282,4 @@ RouteResponse settle_conflict(const ApiRequest& call) {
   return failure ? *failure : transaction.result(200, field->task);
 }
 
-}  // namespace slack::incident
+}  // namespace slack::api

@@ -3,7 +3,7 @@
 
 #include "slack/api/call.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 [[nodiscard]] RouteResponse post_incident(const ApiRequest& call);
 [[nodiscard]] RouteResponse patch_incident(const ApiRequest& call);
@@ -14,4 +14,4 @@ namespace slack::incident {
 [[nodiscard]] RouteResponse post_note(const ApiRequest& call);
 [[nodiscard]] RouteResponse settle_conflict(const ApiRequest& call);
 
-}  // namespace slack::incident
+}  // namespace slack::api

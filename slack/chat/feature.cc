@@ -2,17 +2,14 @@
 
 #include <utility>
 
-#include "slack/alerts/feature.h"
-#include "slack/api/feature.h"
 #include "slack/chat/board/feature.h"
 #include "slack/chat/front/commands.h"
 #include "slack/chat/front/interactions.h"
 #include "slack/chat/front/message_events.h"
 #include "slack/chat/notify/feature.h"
 #include "slack/incident/links/links.h"
-#include "slack/models/feature.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 class IncidentFeature final : public Feature {
@@ -105,20 +102,16 @@ class IncidentFeature final : public Feature {
 
 }  // namespace
 
-void add_features(Features& features) {
+void add_features(Features& features, StatsSource* stats) {
   const auto shared = std::make_shared<Shared>();
+  shared->stats = stats;
   features.push_back(std::make_unique<IncidentFeature>(shared));
-  features.push_back(make_api_feature());
   features.push_back(make_board_feature());
   features.push_back(make_notice_feature(shared));
-  auto models = std::make_unique<ModelFeature>();
-  shared->models = &models->models();
-  features.push_back(std::move(models));
-  features.push_back(alerts::make_alert_feature());
 }
 
 std::unique_ptr<Feature> make_feature() {
   return std::make_unique<IncidentFeature>(std::make_shared<Shared>());
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

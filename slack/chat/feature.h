@@ -3,14 +3,16 @@
 
 #include <memory>
 
+#include "slack/chat/scope.h"
 #include "slack/feature/feature.h"
+#include "slack/incident/fold/stats_source.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
-// Adds the incident, board and notice features.
-void add_features(Features& features);
+// Adds the incident, board and notice features. `stats` may be null, and must outlive them.
+void add_features(Features& features, StatsSource* stats);
 
 // The incident feature alone, as on a peer that cannot call Slack.
 [[nodiscard]] std::unique_ptr<Feature> make_feature();
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -25,7 +25,7 @@ void TokenKeeper::changed(std::string_view key) {
   const auto account = Account::from_key(kTokenKeyPrefix, key);
   if (!account) return;
   // The bot's document records an uninstallation, which affects the users' tokens too.
-  if (*account == account->bot()) scan_ = KeyScan(kTokenKeyPrefix);
+  if (*account == account->bot()) scan_ = work::KeyScan(kTokenKeyPrefix);
   schedule_.wait_until(*account, context_.now().steady);
 }
 
@@ -34,14 +34,14 @@ std::optional<crdt::Instant> TokenKeeper::tick() {
   for (const std::string& key : scan_.next(context_)) {
     if (const auto account = Account::from_key(kTokenKeyPrefix, key)) examine(*account);
   }
-  const LaneGate gate = [this](const Lane& lane) { return opens_at(lane); };
+  const work::LaneGate gate = [this](const work::Lane& lane) { return opens_at(lane); };
   for (int i = 0; i < kTokensPerSlice; ++i) {
     const auto account = schedule_.next(now, gate);
     if (!account) break;
     examine(*account);
   }
   const auto deadline = scan_.done() ? schedule_.deadline(gate) : now;
-  return deadline ? std::max(*deadline, now + kSlicePause) : deadline;
+  return deadline ? std::max(*deadline, now + work::kSlicePause) : deadline;
 }
 
 Backlog TokenKeeper::backlog() const {
@@ -52,15 +52,16 @@ Backlog TokenKeeper::backlog() const {
   return backlog;
 }
 
-crdt::Instant TokenKeeper::opens_at(const Lane& lane) const {
+crdt::Instant TokenKeeper::opens_at(const work::Lane& lane) const {
   const crdt::Instant now = context_.now().steady;
-  if (!context_.owns(std::string(kTokenKeyPrefix) + lane.installation)) return now + kPollEvery;
+  if (!context_.owns(std::string(kTokenKeyPrefix) + lane.installation))
+    return now + work::kPollEvery;
   return lane.method.empty() ? now : context_.next_call_at(refresh_target(lane.installation));
 }
 
 bool TokenKeeper::enter(const Account& account, std::string_view method) {
   const crdt::Instant now = context_.now().steady;
-  const Lane lane{account.installation, method};
+  const work::Lane lane{account.installation, method};
   if (opens_at(lane) <= now) return true;
   // Boards depend on the bot's token, so it goes first.
   schedule_.wait_in(account, lane, account == account.bot() ? crdt::Instant::min() : now);
@@ -121,7 +122,7 @@ void TokenKeeper::rotated(const Account& account, const OAuthToken& old,
   Rotation& rotation = rotations_[account];
   rotation.calling = false;
   // Also after a success, so that a wrong clock cannot cause a stream of rotations.
-  rotation.retry_at = now + backoff(++rotation.failures, kRotationBackoffMax);
+  rotation.retry_at = now + work::backoff(++rotation.failures, kRotationBackoffMax);
   if (!token.access.empty() && tokens_.renew(account, token)) {
     rotation.error.clear();
     return context_.count("oauth_refreshes");

@@ -31,7 +31,7 @@ class TokenKeeper {
     std::string error;
   };
 
-  [[nodiscard]] crdt::Instant opens_at(const Lane& lane) const;
+  [[nodiscard]] crdt::Instant opens_at(const work::Lane& lane) const;
   // Returns whether the lane is open. If not, the account waits in it.
   [[nodiscard]] bool enter(const Account& account, std::string_view method);
   void examine(const Account& account);
@@ -40,8 +40,8 @@ class TokenKeeper {
 
   FeatureContext& context_;
   TokenStore tokens_;
-  KeyScan scan_{kTokenKeyPrefix};
-  Schedule<Account> schedule_;
+  work::KeyScan scan_{kTokenKeyPrefix};
+  work::Schedule<Account> schedule_;
   std::map<Account, Rotation> rotations_;  // Those that have started and not yet succeeded.
 };
 

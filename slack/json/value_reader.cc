@@ -2,13 +2,12 @@
 
 #include <algorithm>
 
-#include "slack/inbound/slash_command.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
 #include "slack/text/comma_list.h"
 #include "slack/text/utf8.h"
 
-namespace slack::incident {
+namespace slack {
 
 ValueReader ValueReader::operator[](std::string_view name) const {
   return {child(value_, name), path_ + '.' + std::string(name), error_};
@@ -61,18 +60,8 @@ bool ValueReader::boolean() const {
   return value_ == true;
 }
 
-std::string ValueReader::id(std::string_view kinds, std::string_view what) const {
-  std::string read(value_.is_string() ? trim(value_.get_ref<const std::string&>()) : "");
-  if (is_slack_id(read) && kinds.find(read.front()) != std::string_view::npos &&
-      std::ranges::none_of(read, is_lower)) {
-    return read;
-  }
-  fail("expected " + std::string(what));
-  return {};
-}
-
 void ValueReader::fail(std::string_view message) const {
   if (!error_) error_ = crdt::Error(path_ + ": " + std::string(message));
 }
 
-}  // namespace slack::incident
+}  // namespace slack

@@ -10,7 +10,7 @@
 
 #include "crdt/base/result.h"
 
-namespace slack::incident {
+namespace slack {
 
 // After an error, methods return harmless values, so callers check only once, at the end.
 class ValueReader {
@@ -30,8 +30,6 @@ class ValueReader {
   [[nodiscard]] std::string text(std::size_t chars_min, std::size_t chars_max) const;
   [[nodiscard]] std::int64_t integer(std::int64_t min, std::int64_t max) const;
   [[nodiscard]] bool boolean() const;
-  // Returns a Slack id that starts with one of `kinds`. `what` describes it for the error.
-  [[nodiscard]] std::string id(std::string_view kinds, std::string_view what) const;
 
   void fail(std::string_view message) const;
 
@@ -44,4 +42,4 @@ class ValueReader {
   std::optional<crdt::Error>& error_;
 };
 
-}  // namespace slack::incident
+}  // namespace slack

@@ -9,7 +9,7 @@
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
 
-namespace slack::incident {
+namespace slack::models {
 namespace {
 
 // Raise this when a release folds or encodes differently. Each peer then replays after its upgrade.
@@ -93,4 +93,4 @@ crdt::Result<CatalogPtr> read_catalog(FeatureContext& context) {
   return std::make_shared<const Catalog>(std::move(catalog));
 }
 
-}  // namespace slack::incident
+}  // namespace slack::models

@@ -10,8 +10,9 @@
 #include "slack/feature/context.h"
 #include "slack/incident/fold/definition.h"
 #include "slack/incident/vocabulary/status_set.h"
+#include "slack/models/scope.h"
 
-namespace slack::incident {
+namespace slack::models {
 
 inline constexpr std::string_view kModelDocumentPrefix = "config/incident/models/";
 // Any change to "replay/<model>" makes every peer rebuild that model.
@@ -43,4 +44,4 @@ using CatalogPtr = std::shared_ptr<const Catalog>;
 // Fails while one of the documents is corrupt.
 [[nodiscard]] crdt::Result<CatalogPtr> read_catalog(FeatureContext& context);
 
-}  // namespace slack::incident
+}  // namespace slack::models

@@ -6,7 +6,7 @@
 #include "slack/models/read_models.h"
 #include "slack/models/routes.h"
 
-namespace slack::incident {
+namespace slack::models {
 
 class ModelFeature final : public Feature {
  public:
@@ -41,4 +41,4 @@ class ModelFeature final : public Feature {
   ReadModels models_;
 };
 
-}  // namespace slack::incident
+}  // namespace slack::models

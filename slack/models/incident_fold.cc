@@ -5,7 +5,7 @@
 #include "slack/feature/packed.h"
 #include "slack/feature/timeline_key.h"
 
-namespace slack::incident {
+namespace slack::models {
 namespace {
 
 constexpr Work kRecordsPerStep = 256;
@@ -146,4 +146,4 @@ bool IncidentFold::store(const crdt::LocalRows& rows, const ReplayState& state) 
   return sound;
 }
 
-}  // namespace slack::incident
+}  // namespace slack::models

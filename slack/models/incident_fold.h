@@ -15,7 +15,7 @@
 #include "slack/models/catalog.h"
 #include "slack/models/rows.h"
 
-namespace slack::incident {
+namespace slack::models {
 
 // Work is measured in records read, or in other steps that take about as long.
 using Work = std::int64_t;
@@ -66,4 +66,4 @@ class IncidentFold {
   std::vector<Totals> totals_;  // In the order of the catalog.
 };
 
-}  // namespace slack::incident
+}  // namespace slack::models

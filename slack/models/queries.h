@@ -9,7 +9,7 @@
 #include "slack/incident/fold/stats.h"
 #include "slack/models/replayer.h"
 
-namespace slack::incident {
+namespace slack::models {
 
 enum class ModelState {
   kLive,         // The result includes every change that the peer had when it was asked.
@@ -54,4 +54,4 @@ struct Query {
               }};
 }
 
-}  // namespace slack::incident
+}  // namespace slack::models

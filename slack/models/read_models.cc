@@ -6,7 +6,7 @@
 #include "slack/work/key_scan.h"
 #include "slack/work/schedule.h"
 
-namespace slack::incident {
+namespace slack::models {
 namespace {
 
 // About 1 ms, which leaves half of each kSlicePause to requests.
@@ -108,11 +108,21 @@ void ReadModels::run_replayer(Work budget) {
     if (std::ranges::any_of(queries_, uncovered)) replayer_->start_round();
     if (!replayer_->busy()) return;
     const auto work = replayer_->step();
-    if (!work) paused_until_ = context_->now().steady + kRepairWait;
+    if (!work) paused_until_ = context_->now().steady + work::kRepairWait;
     const Work spent = std::max<Work>(work ? *work : 0, 1);
     budget -= spent;
     recent_work_ += spent;
   }
+}
+
+void ReadModels::ask_stats(const StatsRequest& request, std::function<void(StatsAnswer)> done) {
+  Query query = stats_query(request.since, [done = std::move(done)](StatsResult result) {
+    done({std::move(result.stats), result.freshness.partial()});
+  });
+  query.installation = request.installation;
+  query.with_default = request.with_default;
+  query.patience = request.patience;
+  if (catalog()) std::ignore = ask(std::move(query));
 }
 
 std::optional<crdt::Instant> ReadModels::tick() {
@@ -120,7 +130,7 @@ std::optional<crdt::Instant> ReadModels::tick() {
   if (!next_slice_) next_slice_ = now + kFirstSliceAfter;
   if (now < *next_slice_) return next_slice_;
   if (catalog_stale_ && !refresh_catalog() && queries_.empty()) {
-    return next_slice_ = now + kRepairWait;
+    return next_slice_ = now + work::kRepairWait;
   }
   if (next_round_ && *next_round_ <= now) {
     next_round_.reset();
@@ -132,7 +142,7 @@ std::optional<crdt::Instant> ReadModels::tick() {
     Work budget = kWorkPerSlice;
     while (const auto work = budget > 0 ? step_query() : std::nullopt) budget -= *work;
     if (queries_.empty() && now < paused_until_) return paused_until_;
-    return next_slice_ = now + kSlicePause;
+    return next_slice_ = now + work::kSlicePause;
   }
   if (!next_round_ && !replayer_->covers(context_->log_head())) {
     next_round_ = now + std::clamp(recent_work_ * kPausePerWork, kRoundEveryMin, kRoundEveryMax);
@@ -140,4 +150,4 @@ std::optional<crdt::Instant> ReadModels::tick() {
   return next_round_;
 }
 
-}  // namespace slack::incident
+}  // namespace slack::models

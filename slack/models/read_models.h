@@ -7,11 +7,12 @@
 #include <deque>
 #include <optional>
 
+#include "slack/incident/fold/stats_source.h"
 #include "slack/models/queries.h"
 
-namespace slack::incident {
+namespace slack::models {
 
-class ReadModels {
+class ReadModels final : public StatsSource {
  public:
   static constexpr std::size_t kQueriesMax = 64;
 
@@ -27,6 +28,7 @@ class ReadModels {
   // Calls the query's functions during later ticks. Fails if too many queries are waiting.
   // REQUIRES that catalog() has just succeeded.
   [[nodiscard]] crdt::Result<void> ask(Query query);
+  void ask_stats(const StatsRequest& request, std::function<void(StatsAnswer)> done) override;
 
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
@@ -56,4 +58,4 @@ class ReadModels {
   Work recent_work_ = 0;  // Since the last scheduled round began.
 };
 
-}  // namespace slack::incident
+}  // namespace slack::models

@@ -9,7 +9,7 @@
 #include "slack/feature/packed.h"
 #include "slack/feature/timeline_key.h"
 
-namespace slack::incident {
+namespace slack::models {
 namespace {
 
 constexpr std::size_t kRowsPerStep = 256;
@@ -233,4 +233,4 @@ Work Replayer::erase_old_builds() {
   return static_cast<Work>(1 + 2 * old.size());
 }
 
-}  // namespace slack::incident
+}  // namespace slack::models

@@ -11,7 +11,7 @@
 
 #include "slack/models/incident_fold.h"
 
-namespace slack::incident {
+namespace slack::models {
 
 // In documents: one for each channel that has used Muster.
 struct BackFillProgress {
@@ -71,4 +71,4 @@ class Replayer {
   bool has_old_builds_ = true;
 };
 
-}  // namespace slack::incident
+}  // namespace slack::models

@@ -5,7 +5,7 @@
 #include "slack/json/json_reader.h"
 #include "slack/text/comma_list.h"
 
-namespace slack::incident {
+namespace slack::models {
 namespace {
 
 constexpr std::string_view kModelListPath = "/models";
@@ -150,4 +150,4 @@ void serve_model_route(FeatureContext& context, ReadModels& models, const RouteR
   show_model(context, models, *model, request.query, respond);
 }
 
-}  // namespace slack::incident
+}  // namespace slack::models

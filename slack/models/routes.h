@@ -6,7 +6,7 @@
 #include "slack/feature/route.h"
 #include "slack/models/read_models.h"
 
-namespace slack::incident {
+namespace slack::models {
 
 [[nodiscard]] std::vector<Route> model_routes();
 
@@ -16,4 +16,4 @@ namespace slack::incident {
 void serve_model_route(FeatureContext& context, ReadModels& models, const RouteRequest& request,
                        const Respond& respond);
 
-}  // namespace slack::incident
+}  // namespace slack::models

@@ -4,7 +4,7 @@
 
 #include "slack/feature/packed.h"
 
-namespace slack::incident {
+namespace slack::models {
 
 bool ReplayState::back_filling() const {
   return std::ranges::any_of(builds, [](const auto& build) { return !build.second.complete; });
@@ -27,4 +27,4 @@ ReplayState ReplayState::decode(crdt::BytesView bytes) {
   return state;
 }
 
-}  // namespace slack::incident
+}  // namespace slack::models

@@ -16,7 +16,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/instant.h"
 
-namespace slack::incident {
+namespace slack::models {
 
 inline constexpr std::string_view kStateRow = "s";
 inline constexpr std::string_view kShareRows = "p";
@@ -68,4 +68,4 @@ struct ReplayState {
   [[nodiscard]] static ReplayState decode(crdt::BytesView bytes);
 };
 
-}  // namespace slack::incident
+}  // namespace slack::models

@@ -78,7 +78,8 @@ class PersonaFeature final : public Feature {
 
   std::optional<crdt::Instant> tick(FeatureContext& context) override {
     std::optional<crdt::Instant> deadline = parts_->worker.tick();
-    if (parts_->onboarding.work()) keep_earliest(deadline, context.now().steady + kSlicePause);
+    if (parts_->onboarding.work())
+      keep_earliest(deadline, context.now().steady + work::kSlicePause);
     return deadline;
   }
 

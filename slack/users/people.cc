@@ -7,7 +7,7 @@
 #include "slack/json/json_reader.h"
 #include "slack/text/utf8.h"
 
-namespace slack::incident {
+namespace slack::users {
 namespace {
 
 constexpr std::string_view kPersonFactsPath = "facts";
@@ -46,4 +46,4 @@ const std::string& NameCache::operator()(std::string_view id) {
   return names_[std::string(id)] = find_person(context_, id).value_or(Person{}).name;
 }
 
-}  // namespace slack::incident
+}  // namespace slack::users

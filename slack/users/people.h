@@ -12,7 +12,7 @@
 
 #include "slack/feature/context.h"
 
-namespace slack::incident {
+namespace slack::users {
 
 inline constexpr std::string_view kPersonKeyPrefix = "person/";
 
@@ -47,4 +47,4 @@ class NameCache {
   std::map<std::string, std::string, std::less<>> names_;
 };
 
-}  // namespace slack::incident
+}  // namespace slack::users

@@ -4,7 +4,7 @@
 
 #include "slack/json/json_reader.h"
 
-namespace slack {
+namespace slack::users {
 
 bool is_outsider(const nlohmann::json& user, const Tenant& tenant) {
   const std::string team = string_at(user, "team_id");
@@ -15,4 +15,4 @@ bool is_outsider(const nlohmann::json& user, const Tenant& tenant) {
          true_at(user, "is_ultra_restricted");
 }
 
-}  // namespace slack
+}  // namespace slack::users

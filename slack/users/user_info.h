@@ -5,9 +5,9 @@
 
 #include "slack/inbound/request.h"
 
-namespace slack {
+namespace slack::users {
 
 // Whether the user is a guest, or belongs to neither the tenant's workspace nor its organization.
 [[nodiscard]] bool is_outsider(const nlohmann::json& user, const Tenant& tenant);
 
-}  // namespace slack
+}  // namespace slack::users

@@ -3,7 +3,7 @@
 #include "slack/incident/model/audience.h"
 #include "slack/incident/model/incident.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 namespace {
 
 using Verdict = Clearance::Verdict;
@@ -44,4 +44,4 @@ Clearance clear(Pipeline& pipeline, const Delivery& delivery) {
   return {Verdict::kSend, current, *document};
 }
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -3,7 +3,7 @@
 
 #include "slack/webhooks/pipeline.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 struct Clearance {
   enum class Verdict {
@@ -21,4 +21,4 @@ struct Clearance {
 
 [[nodiscard]] Clearance clear(Pipeline& pipeline, const Delivery& delivery);
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -8,7 +8,7 @@
 #include "slack/webhooks/follow_ups.h"
 #include "slack/work/key_scan.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 namespace {
 
 constexpr std::chrono::seconds kReviewDelay{1};  // Changes in a row share one read of the history.
@@ -63,11 +63,11 @@ std::optional<crdt::Instant> Collector::tick() {
     if (review(*id, reviews_.at(*id))) {
       reviews_.erase(*id);
     } else {
-      schedule_.wait_until(*id, now + kRepairWait);
+      schedule_.wait_until(*id, now + work::kRepairWait);
     }
   }
   const auto deadline = schedule_.deadline({});
-  return deadline ? std::optional(std::max(*deadline, now + kSlicePause)) : std::nullopt;
+  return deadline ? std::optional(std::max(*deadline, now + work::kSlicePause)) : std::nullopt;
 }
 
 bool Collector::review(const ChannelId& id, const Review& review) {
@@ -114,4 +114,4 @@ std::optional<std::uint64_t> Collector::oldest_row() const {
   return oldest;
 }
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

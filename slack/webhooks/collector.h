@@ -13,7 +13,7 @@
 #include "slack/webhooks/pipeline.h"
 #include "slack/work/schedule.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 class Collector {
  public:
@@ -42,7 +42,7 @@ class Collector {
 
   Pipeline& pipeline_;
   std::map<ChannelId, Review> reviews_;
-  Schedule<ChannelId> schedule_;
+  work::Schedule<ChannelId> schedule_;
 };
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -4,7 +4,7 @@
 
 #include "slack/text/calendar.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 void write_text_or_null(JsonWriter& json, std::string_view name, std::string_view text) {
   text.empty() ? json.key(name).raw("null") : json.field(name, text);
@@ -31,4 +31,4 @@ void write_event_fields(JsonWriter& json, const Activity& activity, const Event&
   if (activity.command) json.field("command", *activity.command);
 }
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -6,8 +6,9 @@
 
 #include "slack/incident/model/events.h"
 #include "slack/json/json_writer.h"
+#include "slack/webhooks/scope.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 // Writes into the open object. `index` is the position of `event` in the stored activity.
 void write_event_fields(JsonWriter& json, const Activity& activity, const Event& event,
@@ -16,4 +17,4 @@ void write_event_fields(JsonWriter& json, const Activity& activity, const Event&
 // Writes null for an empty text.
 void write_text_or_null(JsonWriter& json, std::string_view name, std::string_view text);
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

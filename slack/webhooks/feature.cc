@@ -11,7 +11,7 @@
 #include "slack/webhooks/listing.h"
 #include "slack/webhooks/sender.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 namespace {
 
 constexpr std::string_view kIncidentRecordPrefix = "tchannel/";
@@ -80,7 +80,7 @@ class EndpointFeature final : public Feature {
   }
 
   std::optional<crdt::Instant> tick(FeatureContext& context) override {
-    if (!refresh(context)) return context.now().steady + kRepairWait;
+    if (!refresh(context)) return context.now().steady + work::kRepairWait;
     std::optional<crdt::Instant> deadline = parts_->collector.tick();
     keep_earliest(deadline, parts_->sender.tick());
     return deadline;
@@ -142,4 +142,4 @@ void add_features(Features& features, const std::vector<WebhookEndpoint>& endpoi
   features.push_back(std::move(listing));
 }
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -11,7 +11,7 @@
 #include "slack/feature/feature.h"
 #include "slack/webhooks/pipeline.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 inline constexpr std::size_t kEndpointsMax = 16;
 inline constexpr std::size_t kEndpointNameBytesMax = 24;  // A feature's name has at most 32.
@@ -20,4 +20,4 @@ inline constexpr std::size_t kEndpointNameBytesMax = 24;  // A feature's name ha
 void add_features(Features& features, const std::vector<WebhookEndpoint>& endpoints,
                   Limits limits = {});
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 namespace {
 
 class FollowUpFold {
@@ -94,4 +94,4 @@ std::vector<Message> follow_up_messages(const ChannelId& incident, const History
   return std::move(fold.messages);
 }
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -10,7 +10,7 @@
 #include "slack/incident/model/history.h"
 #include "slack/webhooks/message.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 // Whether an event of this type can change the result of follow_up_messages().
 [[nodiscard]] bool concerns_follow_ups(EventType type);
@@ -20,4 +20,4 @@ namespace slack::incident::webhooks {
 [[nodiscard]] std::vector<Message> follow_up_messages(const ChannelId& incident,
                                                       const History& history, crdt::WallTime since);
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -7,7 +7,7 @@
 #include "slack/feature/packed.h"
 #include "slack/feature/timeline_key.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 namespace {
 
 constexpr std::string_view kEndpointStatusPath = "status";
@@ -81,4 +81,4 @@ void Ledger::add_receipt(crdt::Bytes key) {
   context_.commit({{}, {{std::move(key), crdt::Bytes(kReceiptValue)}}});
 }
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -20,7 +20,7 @@
 #include "slack/feature/context.h"
 #include "slack/webhooks/message.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 inline constexpr std::string_view kLedgerKeyPrefix = "webhook/";
 // How often the owner rewrites an unchanged status, to show that the endpoint still exists.
@@ -73,4 +73,4 @@ class Ledger {
   std::string key_;
 };
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -7,7 +7,7 @@
 #include "slack/text/calendar.h"
 #include "slack/webhooks/ledger.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 namespace {
 
 constexpr std::size_t kLedgersListedMax = 1'000;  // Includes those of removed endpoints.
@@ -57,4 +57,4 @@ RouteResponse list_endpoints(FeatureContext& context,
   return json_response({{"webhooks", std::move(list)}});
 }
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

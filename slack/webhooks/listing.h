@@ -8,11 +8,11 @@
 #include "slack/feature/context.h"
 #include "slack/feature/route.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 // Lists this peer's endpoints, and those that another peer has reported lately. `waiting` returns
 // the size of the outbox of one of this peer's.
 [[nodiscard]] RouteResponse list_endpoints(
     FeatureContext& context, const std::function<std::size_t(const std::string& name)>& waiting);
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

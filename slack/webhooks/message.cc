@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 std::vector<std::string_view> types_matching(std::string_view pattern) {
   std::vector<std::string_view> types;
@@ -40,4 +40,4 @@ std::vector<Message> messages_of(const ChannelId& incident, const Activity& acti
   return messages;
 }
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -7,8 +7,9 @@
 
 #include "slack/incident/model/channel_key.h"
 #include "slack/incident/model/events.h"
+#include "slack/webhooks/scope.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 // follow_ups.h derives these. All other types are those of stored events.
 inline constexpr std::string_view kFollowUpCreated = "followup.created";
@@ -34,4 +35,4 @@ struct Message {
 // Returns a message for each event of the activity, except for follow-ups.
 [[nodiscard]] std::vector<Message> messages_of(const ChannelId& incident, const Activity& activity);
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

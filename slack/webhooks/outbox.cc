@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 namespace {
 
 constexpr std::size_t kTextBytesPerSlot = 1'024;  // Several times the size of a typical event.
@@ -42,4 +42,4 @@ void Outbox::erase(const crdt::Bytes& receipt) {
   if (position) text_bytes_ -= text_bytes_of(deliveries_.extract(position.mapped()).mapped());
 }
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

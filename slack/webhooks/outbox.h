@@ -9,7 +9,7 @@
 
 #include "slack/webhooks/message.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 struct Delivery {
   Message message;
@@ -47,4 +47,4 @@ class Outbox {
   std::size_t text_bytes_ = 0;
 };
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

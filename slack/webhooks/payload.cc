@@ -9,7 +9,7 @@
 #include "slack/webhooks/event_fields.h"
 #include "slack/webhooks/signature.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 namespace {
 
 void write_payload_incident(JsonWriter& json, const Snapshot& snapshot) {
@@ -75,4 +75,4 @@ WebPost request_for(const WebhookEndpoint& endpoint, const Message& message,
           std::move(body)};
 }
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

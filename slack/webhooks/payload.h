@@ -8,7 +8,7 @@
 #include "slack/incident/settings/settings.h"
 #include "slack/webhooks/message.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 // The incident's state at the time of an attempt.
 struct Snapshot {
@@ -26,4 +26,4 @@ struct Snapshot {
 [[nodiscard]] WebPost request_for(const WebhookEndpoint& endpoint, const Message& message,
                                   const Snapshot& snapshot, crdt::WallTime now);
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -7,7 +7,7 @@
 #include "slack/webhooks/ledger.h"
 #include "slack/webhooks/outbox.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 struct Limits {
   std::size_t waiting = 10'000;  // Messages in memory, per endpoint.
@@ -27,4 +27,4 @@ struct Pipeline {
   [[nodiscard]] auto age_of(crdt::WallTime time) const { return context.slack_time() - time; }
 };
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -8,7 +8,7 @@
 #include "slack/work/backoff.h"
 #include "slack/work/schedule.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 namespace {
 
 constexpr std::chrono::minutes kMessageRetryMax{15};
@@ -52,7 +52,7 @@ crdt::Instant Sender::tick() {
   status_ = pipeline_.ledger.status();
   const EndpointStatus before = status_;
   const bool sweeps = now >= sweep_at_;
-  pass_at_ = now + kPollEvery;
+  pass_at_ = now + work::kPollEvery;
   if (sweeps) sweep();
   send_due();
 
@@ -82,7 +82,7 @@ bool Sender::may_send(const Delivery& delivery) const {
 // A full outbox stops the log, and with it the reports of receipts. They are looked up here.
 void Sender::sweep() {
   const crdt::Instant now = pipeline_.now();
-  sweep_at_ = now + kPollEvery;
+  sweep_at_ = now + work::kPollEvery;
   std::erase_if(held_until_, [&](const auto& held) { return held.second <= now; });
   Outbox::Deliveries& deliveries = pipeline_.outbox.deliveries();
   std::size_t given_up = 0;
@@ -190,12 +190,12 @@ void Sender::on_result(const crdt::Bytes& receipt, const WebPostResult& result) 
 void Sender::on_failure(Delivery& delivery, const WebPostResult& result) {
   const crdt::Instant now = pipeline_.now();
   const std::chrono::seconds asked = std::min(result.retry_after, kRetryAfterMax);
-  const std::chrono::milliseconds delay = backoff(++delivery.failures, kMessageRetryMax);
+  const std::chrono::milliseconds delay = work::backoff(++delivery.failures, kMessageRetryMax);
   // Up to a quarter more, so that messages that failed together do not return together.
   const auto jitter = delay * static_cast<int>(delivery.message.id.low % 26) / 100;
   delivery.due_at = now + std::max<std::chrono::milliseconds>(delay + jitter, asked);
   if (probing()) {
-    paused_until_ = now + backoff(outage_failures_ - kFailuresOfAnOutage + 1, kProbeEveryMax);
+    paused_until_ = now + work::backoff(outage_failures_ - kFailuresOfAnOutage + 1, kProbeEveryMax);
   }
   if (asks_for_a_pause(result) && asked.count() > 0) {
     status_.paused_until = pipeline_.context.now().wall + asked;
@@ -228,4 +228,4 @@ void Sender::publish() {
   pipeline_.ledger.write(status_);
 }
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

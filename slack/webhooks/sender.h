@@ -17,7 +17,7 @@
 #include "slack/incident/settings/store.h"
 #include "slack/webhooks/pipeline.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 inline constexpr std::size_t kRequestsInFlightMax = 4;  // Per endpoint.
 
@@ -70,4 +70,4 @@ class Sender {
   std::uint64_t newest_ = 0;  // The last position that a pass has seen.
 };
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

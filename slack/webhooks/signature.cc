@@ -9,7 +9,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/check.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 namespace {
 
 constexpr std::string_view kSecretPrefix = "whsec_";
@@ -54,4 +54,4 @@ std::string signature_header(const std::vector<std::string>& secrets, std::strin
   return header;
 }
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -8,7 +8,7 @@
 
 #include "crdt/base/result.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 
 // Decodes "whsec_" and the base64 of 24 to 64 bytes. The error does not quote the text.
 [[nodiscard]] crdt::Result<std::string> decode_secret(std::string_view text);
@@ -18,4 +18,4 @@ namespace slack::incident::webhooks {
                                            std::string_view id, std::int64_t unix_seconds,
                                            std::string_view body);
 
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <chrono>
 
-namespace slack {
+namespace slack::work {
 
 // Returns 2 s after one failure and doubles with each consecutive failure, up to `longest`.
 [[nodiscard]] inline std::chrono::seconds backoff(int failures, std::chrono::seconds longest) {
@@ -12,4 +12,4 @@ namespace slack {
   return std::min(std::chrono::seconds(1 << std::min(failures, kDoublingsMax)), longest);
 }
 
-}  // namespace slack
+}  // namespace slack::work

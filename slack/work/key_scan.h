@@ -7,7 +7,7 @@
 
 #include "slack/feature/context.h"
 
-namespace slack {
+namespace slack::work {
 
 // The pause between two slices of background work, during which requests are served.
 inline constexpr std::chrono::milliseconds kSlicePause{2};
@@ -34,4 +34,4 @@ class KeyScan {
   bool done_ = false;
 };
 
-}  // namespace slack
+}  // namespace slack::work

@@ -16,7 +16,7 @@
 #include "crdt/base/deadline.h"
 #include "crdt/base/instant.h"
 
-namespace slack {
+namespace slack::work {
 
 // How often a waiting peer checks whether it has become the owner or a partition has ended.
 inline constexpr std::chrono::milliseconds kPollEvery{500};
@@ -101,4 +101,4 @@ class Schedule {
   std::map<Lane, Queue> lanes_;
 };
 
-}  // namespace slack
+}  // namespace slack::work

@@ -5,7 +5,7 @@
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(alerts) {
-  using namespace slack::incident::alerts;
+  using namespace slack::alerts;
   const auto check_inert = [](const std::string& text) {
     CHECK(slack::to_markup(text) == text && text.size() < 20'000);
     for (const char* mention : {"<!", "<@", "<#"}) CHECK(text.find(mention) == std::string::npos);

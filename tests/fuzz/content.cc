@@ -253,7 +253,7 @@ class Content {
     }
     if (kind == 12) {
       const std::uint8_t state = fuzz::take_octet(bytes);
-      return encode(slack::incident::Shown{state, state, state % 2 != 0,
+      return encode(slack::chat::Shown{state, state, state % 2 != 0,
                                            std::string(take_one(bytes, kNames)),
                                            std::string(take_word(bytes))});
     }

@@ -8,8 +8,8 @@ FUZZ_TARGET(secret) {
   const auto cleaned = node::clean_secret(bytes);
   if (cleaned) CHECK(node::without_padding(*cleaned) == *cleaned);
 
-  const auto secret = slack::incident::webhooks::decode_secret(bytes);
+  const auto secret = slack::webhooks::decode_secret(bytes);
   if (!secret) return;
   CHECK(secret->size() >= 24 && secret->size() <= 64);
-  CHECK(slack::incident::webhooks::signature_header({*secret}, "id", 1, bytes).size() == 47);
+  CHECK(slack::webhooks::signature_header({*secret}, "id", 1, bytes).size() == 47);
 }

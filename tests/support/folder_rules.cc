@@ -82,6 +82,7 @@ bool may_include(std::string_view path, std::string_view header) {
   if (path.starts_with("slack/") && header.starts_with("gossip/")) return false;
   const bool between_features = !feature_of(path).empty() && !feature_of(header).empty();
   if (between_features && feature_of(path) != feature_of(header)) return false;
+  if (between_features && header.ends_with("/scope.h")) return true;
   if (path.starts_with("node/") && header.starts_with("slack/fake/")) {
     return path.starts_with("node/demo/");
   }

@@ -87,10 +87,10 @@ int list_models(const ModelOptions& options, AdminClient& client) {
   if (options.json) {
     std::cout << list->dump() << "\n";
   } else if (options.csv) {
-    std::cout << to_csv(slack::incident::model_list_table(models));
+    std::cout << to_csv(slack::models::model_list_table(models));
   } else {
     for (nlohmann::json& model : models) model["state"] = state_phrase(model);
-    print_model_table(slack::incident::model_list_table(models));
+    print_model_table(slack::models::model_list_table(models));
   }
   return kDone;
 }

@@ -9,7 +9,7 @@
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/unicode.h"
 
-namespace slack::incident {
+namespace slack::api {
 namespace {
 
 constexpr std::string_view kIndexStateRow = "s";
@@ -166,4 +166,4 @@ void IncidentIndex::scan(Range range, std::string_view after,
   });
 }
 
-}  // namespace slack::incident
+}  // namespace slack::api

@@ -16,7 +16,7 @@
 #include "slack/api/index/summary.h"
 #include "slack/incident/settings/store.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 // Valid during a scan's visit.
 struct IndexEntry {
@@ -74,4 +74,4 @@ class IncidentIndex {
   std::optional<State> state_;
 };
 
-}  // namespace slack::incident
+}  // namespace slack::api

@@ -7,7 +7,7 @@
 #include "slack/incident/model/tasks.h"
 #include "slack/incident/view/phrases.h"
 
-namespace slack::incident {
+namespace slack::api {
 namespace {
 
 void summarize_tasks(const crdt::Document& document, const StatusSet& statuses,
@@ -92,4 +92,4 @@ crdt::Result<std::uint64_t> incident_version(FeatureContext& context, const Chan
   return *own ^ std::rotl(*notices, 1);
 }
 
-}  // namespace slack::incident
+}  // namespace slack::api

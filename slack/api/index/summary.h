@@ -6,11 +6,12 @@
 #include <string_view>
 #include <tuple>
 
+#include "slack/api/scope.h"
 #include "slack/feature/caller.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/settings/settings.h"
 
-namespace slack::incident {
+namespace slack::api {
 
 enum class IncidentState {
   kHidden,  // Empty, or merged into another incident.
@@ -61,4 +62,4 @@ struct IncidentSummary {
 [[nodiscard]] crdt::Result<std::uint64_t> incident_version(FeatureContext& context,
                                                            const ChannelId& id);
 
-}  // namespace slack::incident
+}  // namespace slack::api

@@ -10,7 +10,7 @@
 #include "slack/incident/view/board.h"
 #include "slack/json/json_reader.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 using StepKind = BoardStep::Kind;
@@ -234,4 +234,4 @@ void ChannelBoard::record_failure(FeatureContext& context, crdt::Edit& edit, con
                failure.error + (failure.scope.empty() ? "" : " (" + failure.scope + ")"));
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -6,12 +6,13 @@
 #include <utility>
 
 #include "slack/chat/board/steps.h"
+#include "slack/chat/scope.h"
 #include "slack/feature/context.h"
 #include "slack/incident/model/channel_key.h"
 #include "slack/incident/settings/store.h"
 #include "slack/outbound/web_api.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 struct BoardState {
   BoardRecord record;
@@ -75,4 +76,4 @@ class ChannelBoard {
 // Records that the app has joined the incident's channel, which makes waiting work go ahead.
 void record_invitation(FeatureContext& context, const ChannelId& id);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -8,7 +8,7 @@
 #include "slack/chat/board/step_timers.h"
 #include "slack/work/schedule.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 using crdt::Instant;
@@ -42,10 +42,11 @@ bool is_urgent(const BoardStep& step, const BoardRecord& record) {
 }
 
 // The lane with no method opens when the cluster is not partitioned.
-Instant opens_at(FeatureContext& context, const Lane& lane) {
+Instant opens_at(FeatureContext& context, const work::Lane& lane) {
   const Instant now = context.now().steady;
-  if (lane.method.empty()) return context.cluster().partitioned() ? now + kPollEvery : now;
-  if (!context.owns(std::string(kBoardKeyPrefix) + lane.installation)) return now + kPollEvery;
+  if (lane.method.empty()) return context.cluster().partitioned() ? now + work::kPollEvery : now;
+  if (!context.owns(std::string(kBoardKeyPrefix) + lane.installation))
+    return now + work::kPollEvery;
   return context.next_call_at({lane.installation, lane.method});
 }
 
@@ -96,7 +97,7 @@ class BoardFeature final : public Feature {
   std::optional<Instant> tick(FeatureContext& context) override {
     const Instant now = context.now().steady;
     if (!pass_at_ || *pass_at_ > now) return pass_at_;
-    const LaneGate gate = [&](const Lane& lane) { return opens_at(context, lane); };
+    const work::LaneGate gate = [&](const work::Lane& lane) { return opens_at(context, lane); };
     for (int i = 0; i < kChannelsPerPass; ++i) {
       const auto id = schedule_.next(now, gate);
       if (!id) break;
@@ -151,7 +152,7 @@ class BoardFeature final : public Feature {
     PendingChannel& channel = channels_.at(id);
     schedule_.cancel(id);
     const auto state = channel.board.read(context);
-    if (!state) return schedule_.wait_until(id, now + kRepairWait);
+    if (!state) return schedule_.wait_until(id, now + work::kRepairWait);
     const BoardRecord& record = state->record;
     const std::vector<BoardStep> steps = pending_steps(record, state->goal);
     channel.timers.observe(now, steps);
@@ -179,7 +180,7 @@ class BoardFeature final : public Feature {
       channels_.erase(id);
       return;
     }
-    if (warns) schedule_.wait_in(id, Lane{}, channel.queued_at);
+    if (warns) schedule_.wait_in(id, work::Lane{}, channel.queued_at);
     schedule_.wait_until(id, now + kReexamineEvery);
   }
 
@@ -188,7 +189,7 @@ class BoardFeature final : public Feature {
                          const BoardStep& step) {
     const Instant now = context.now().steady;
     const PendingChannel& channel = channels_.at(id);
-    const Lane lane{channel.board.address().installation, step.method()};
+    const work::Lane lane{channel.board.address().installation, step.method()};
     Instant at = channel.timers.ready_at(step);
     if (at <= now && opens_at(context, lane) > now) {
       const bool refused = record.failures.contains(lane.method);
@@ -215,7 +216,7 @@ class BoardFeature final : public Feature {
   SettingsCache settings_;
   // Invariant: each channel is either in schedule_ or waiting for a response.
   std::map<ChannelId, PendingChannel> channels_;
-  Schedule<ChannelId> schedule_;
+  work::Schedule<ChannelId> schedule_;
   std::optional<Instant> pass_at_;
 };
 
@@ -225,4 +226,4 @@ std::unique_ptr<Feature> make_board_feature(std::size_t channels_max) {
   return std::make_unique<BoardFeature>(channels_max);
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -10,7 +10,7 @@
 
 #include "slack/feature/feature.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 inline constexpr std::string_view kBoardFeature = "board";
 
@@ -20,4 +20,4 @@ inline constexpr std::size_t kPendingChannelsMax = 16'384;
 [[nodiscard]] std::unique_ptr<Feature> make_board_feature(
     std::size_t channels_max = kPendingChannelsMax);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -8,7 +8,7 @@
 #include "crdt/types/mv_register.h"
 #include "slack/outbound/web_api.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 constexpr std::uint8_t kForm = 1;  // Another form of the bytes takes another number.
@@ -146,4 +146,4 @@ void clear_failure(crdt::Edit& edit, std::string_view method) {
   remove_if_present(kFailed, edit, method);
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

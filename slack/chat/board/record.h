@@ -27,7 +27,7 @@
 #include "crdt/document/edit.h"
 #include "crdt/document/leaf.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 struct Shown {
   std::uint64_t version = 0;  // Of the channel's document (crdt/document/context_hash.h).
@@ -83,4 +83,4 @@ void note_invited(crdt::Edit& edit);
 bool note_failure(crdt::Edit& edit, std::string_view method, const BoardFailure& failure);
 void clear_failure(crdt::Edit& edit, std::string_view method);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

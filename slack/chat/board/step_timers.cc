@@ -7,7 +7,7 @@
 #include "slack/outbound/web_api.h"
 #include "slack/work/backoff.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 constexpr std::chrono::seconds kRetryDelayMax{60};
@@ -41,7 +41,7 @@ void StepTimers::failed(crdt::Instant now, std::string_view method, ApiVerdict v
   retry.failed_at = now;
   retry.delay = ++retry.failures > kLastingFailures && !outage
                     ? kLastingRetryDelay
-                    : backoff(retry.failures, kRetryDelayMax);
+                    : work::backoff(retry.failures, kRetryDelayMax);
 }
 
 void StepTimers::observe_invitation(crdt::WallTime invited) {
@@ -56,4 +56,4 @@ void StepTimers::tasks_changed() {
   }
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -11,7 +11,7 @@
 #include "slack/chat/board/steps.h"
 #include "slack/outbound/web_api.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 // Slack is assumed to execute a call within this time, or never.
 inline constexpr std::chrono::seconds kCallEnds{30};
@@ -42,4 +42,4 @@ class StepTimers {
   crdt::WallTime invited_;
 };
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -2,7 +2,7 @@
 
 #include "slack/outbound/web_api.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 bool is_current(const BoardRecord& record, const BoardGoal& goal) {
@@ -77,4 +77,4 @@ std::vector<BoardStep> pending_steps(const BoardRecord& record, const BoardGoal&
   return steps;
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -15,7 +15,7 @@
 #include "crdt/base/instant.h"
 #include "slack/chat/board/record.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 // A refused step is retried for this long. The channel's next change starts it again.
 inline constexpr std::chrono::days kRetryFor{7};
@@ -57,4 +57,4 @@ struct BoardGoal {
 [[nodiscard]] std::vector<BoardStep> pending_steps(const BoardRecord& record,
                                                    const BoardGoal& goal);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

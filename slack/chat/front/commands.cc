@@ -7,7 +7,7 @@
 #include "slack/incident/respond.h"
 #include "slack/incident/view/settings_report.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 Outcome start_export(Session& session, const Export& command) {
@@ -61,4 +61,4 @@ Outcome run_text(Session& session, std::string_view text, bool quiet) {
   return command_outcome(sender, situation, session.edit(), commands);
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

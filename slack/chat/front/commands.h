@@ -5,9 +5,9 @@
 
 #include "slack/chat/front/session.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 // `quiet` leaves out the reply that only says a modal is opening.
 [[nodiscard]] Outcome run_text(Session& session, std::string_view text, bool quiet = false);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

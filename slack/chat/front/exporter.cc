@@ -8,11 +8,11 @@
 #include "slack/json/json_reader.h"
 #include "slack/users/people.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 std::string name_in(const nlohmann::json& answer) {
-  const std::string name = real_name_of(child(answer, "user"));
+  const std::string name = users::real_name_of(child(answer, "user"));
   return name.empty() ? string_at(child(answer, "channel"), "name") : name;
 }
 
@@ -122,4 +122,4 @@ void Exporter::fail(const Job& job, const std::string& reason) {
                    "`). Please try again, or tell your Muster operator.");
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

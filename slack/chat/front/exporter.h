@@ -13,7 +13,7 @@
 #include "slack/chat/notify/shared.h"
 #include "slack/incident/grammar/command.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 struct ExportRequest {
   ChannelId id;
@@ -57,4 +57,4 @@ class Exporter {
   std::size_t running_ = 0;
 };
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -10,7 +10,7 @@
 #include "slack/json/json_reader.h"
 #include "slack/users/user_info.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 // These keep one opening of App Home from using up the workspace's rate limits.
@@ -64,7 +64,7 @@ void HomePublisher::check_guest(const JobPtr& job) {
   if (job->outside.empty()) return draw(*job);
   const auto on_user = [this, job](const ApiOutcome& outcome) {
     if (outcome.verdict != ApiVerdict::kDone ||
-        is_outsider(child(outcome.json(), "user"), job->tenant)) {
+        users::is_outsider(child(outcome.json(), "user"), job->tenant)) {
       job->outside.clear();
     }
     check_next_channel(job);
@@ -116,4 +116,4 @@ void HomePublisher::send(const Job& job, const Message& home) {
                      json_text({{"user_id", job.user}, {"view", view}}), [](const ApiOutcome&) {});
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

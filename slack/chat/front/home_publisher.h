@@ -12,7 +12,7 @@
 #include "slack/chat/notify/shared.h"
 #include "slack/outbound/blocks.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 class HomePublisher {
  public:
@@ -43,4 +43,4 @@ class HomePublisher {
   Shared& shared_;
 };
 
-}  // namespace slack::incident
+}  // namespace slack::chat

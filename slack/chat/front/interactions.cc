@@ -13,7 +13,7 @@
 #include "slack/outbound/block_kit.h"
 #include "slack/outbound/block_limits.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 // A task's buttons on the board have a command as their value. Its block says what it showed.
@@ -162,4 +162,4 @@ Outcome handle_shortcut(Session& session, const Shortcut& shortcut) {
   });
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

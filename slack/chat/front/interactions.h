@@ -7,7 +7,7 @@
 
 #include "slack/chat/front/session.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 inline constexpr std::string_view kAddTaskShortcut = "incident.add_task";
 inline constexpr std::string_view kTimelineShortcut = "incident.add_to_timeline";
@@ -21,4 +21,4 @@ inline constexpr std::string_view kDeclareShortcut = "incident.declare";
 [[nodiscard]] Outcome handle_submission(Session& session, const ViewSubmission& submission);
 [[nodiscard]] Outcome handle_shortcut(Session& session, const Shortcut& shortcut);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -6,9 +6,8 @@
 #include "slack/incident/view/past_board.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/stats_report.h"
-#include "slack/models/read_models.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 using OffsetAt = std::function<std::chrono::seconds(crdt::WallTime)>;
@@ -80,12 +79,13 @@ Outcome show_stats(Session& session, const ShowStats& show) {
   const auto& lookup = session.look_up_sender();
   const auto& answer = services.stats.get(sender.id, now, [&](const auto& deliver) {
     const bool all = show.period.count() == 0;
-    Query query = stats_query(all ? 0 : unix_seconds(sender.signed_at - show.period), deliver);
-    query.installation = sender.installation();
-    query.with_default = serves_one_workspace(session.context().settings());
-    query.patience = kStatsPatience;
-    ReadModels* models = services.shared.models;
-    if (models != nullptr && models->catalog()) std::ignore = models->ask(query);
+    if (services.shared.stats == nullptr) return;
+    services.shared.stats->ask_stats(
+        {.since = all ? 0 : unix_seconds(sender.signed_at - show.period),
+         .installation = sender.installation(),
+         .with_default = serves_one_workspace(session.context().settings()),
+         .patience = kStatsPatience},
+        deliver);
   });
   if (lookup.waiting(now) || answer.waiting(now)) return defer_reply();
   // The figures cover channels that a guest cannot see. Without a bot token nobody can be checked.
@@ -100,7 +100,7 @@ Outcome show_stats(Session& session, const ShowStats& show) {
   if (!answer.result) return {.reply = defer_reply().reply};
   MessageBuilder out;
   write_stats(out, answer.result->stats, show, session.situation().settings);
-  if (answer.result->freshness.partial()) {
+  if (answer.result->partial) {
     out.footer("⚠️ These figures are partial, because I am still reading the history.");
   } else if (session.situation().split) {
     out.footer("⚠️ Some peers are out of reach, so changes made there are not counted yet.");
@@ -108,4 +108,4 @@ Outcome show_stats(Session& session, const ShowStats& show) {
   return {.reply = out.finish(), .verb = "stats"};
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

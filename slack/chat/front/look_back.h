@@ -4,9 +4,9 @@
 #include "slack/chat/front/session.h"
 #include "slack/incident/grammar/command.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 [[nodiscard]] Outcome show_past(Session& session, const ShowPast& show);
 [[nodiscard]] Outcome show_stats(Session& session, const ShowStats& show);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -15,7 +15,7 @@
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 std::string channel_in(const nlohmann::json& event) {
@@ -210,4 +210,4 @@ Outcome pin_message(Session& session, const UserMessage& message, bool has_text)
   });
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -7,7 +7,7 @@
 
 #include "slack/chat/front/session.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 // An event that may concern an incident.
 struct ChannelEvent {
@@ -26,4 +26,4 @@ struct ChannelEvent {
 // Puts a message on the timeline. Without `has_text`, the notice feature fetches it.
 [[nodiscard]] Outcome pin_message(Session& session, const UserMessage& message, bool has_text);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -15,7 +15,7 @@
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/utf8.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 using FormFields = std::vector<std::pair<std::string, FieldId>>;
@@ -263,4 +263,4 @@ Outcome submit_form(Session& session, FormState state, const FormValues& values)
   return outcome;
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -7,11 +7,11 @@
 #include "slack/chat/front/session.h"
 #include "slack/incident/view/forms.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 // `quiet` leaves out the reply that says the modal is opening.
 [[nodiscard]] Outcome open_form(Session& session, const OpenForm& form, bool quiet);
 
 [[nodiscard]] Outcome submit_form(Session& session, FormState state, const FormValues& values);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -7,7 +7,7 @@
 #include "slack/incident/view/change_reply.h"
 #include "slack/incident/view/phrases.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 std::optional<Question> store_new_incident(Session& session, const Declare& declare) {
   const SlashCommand& sender = session.sender();
@@ -52,4 +52,4 @@ Outcome declare_in_new_channel(Session& session, const Declare& declare) {
   return outcome;
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -6,11 +6,11 @@
 
 #include "slack/chat/front/session.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 // Returns the refusal, if there is one. A retry finds the same incident and changes nothing.
 [[nodiscard]] std::optional<Question> store_new_incident(Session& session, const Declare& declare);
 
 [[nodiscard]] Outcome declare_in_new_channel(Session& session, const Declare& declare);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

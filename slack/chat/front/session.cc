@@ -9,7 +9,7 @@
 #include "slack/users/people.h"
 #include "slack/users/user_info.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 Session::Session(Services& services, SlashCommand sender, const std::string& key)
     : services_(services),
@@ -48,7 +48,7 @@ const Pending<crdt::Result<UserFacts>>::Slot& Session::look_up_sender() {
       const auto offset =
           std::clamp<std::int64_t>(number_at(user, "tz_offset").value_or(0), -86'400, 86'400);
       deliver(UserFacts{string_at(user, "tz"), std::chrono::seconds(offset),
-                        is_outsider(user, tenant), real_name_of(user)});
+                        users::is_outsider(user, tenant), users::real_name_of(user)});
     };
     context().call_soon({sender_.installation(), kUserInfo}, json_text({{"user", sender_.user_id}}),
                         on_result);
@@ -70,4 +70,4 @@ std::function<void(const std::string&)> Session::late_reply() {
   };
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -11,9 +11,9 @@
 #include "slack/chat/notify/shared.h"
 #include "slack/feature/outcome.h"
 #include "slack/incident/change/draft.h"
-#include "slack/models/queries.h"
+#include "slack/incident/fold/stats_source.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 // What Slack says about the sender of a request.
 struct UserFacts {
@@ -33,7 +33,7 @@ struct Services {
   Exporter exporter{context, shared};
   HomePublisher home{context, shared};
   Pending<crdt::Result<UserFacts>> users;
-  Pending<StatsResult> stats;
+  Pending<StatsAnswer> stats;
 };
 
 class Session {
@@ -70,4 +70,4 @@ class Session {
   Situation situation_;
 };
 
-}  // namespace slack::incident
+}  // namespace slack::chat

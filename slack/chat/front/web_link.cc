@@ -7,7 +7,7 @@
 #include "slack/outbound/mrkdwn.h"
 #include "slack/users/people.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 // The link is committed here, not returned as an edit, because the replica would store the reply.
@@ -41,8 +41,8 @@ Outcome offer_web_link(Session& session) {
   if (!store_link(session, link, caller)) {
     return reply_with("I couldn't make you a link. Please try again.");
   }
-  if (facts != nullptr && !find_person(context, sender.user_id)) {
-    store_person(context, sender.user_id, sender.installation(), facts->name);
+  if (facts != nullptr && !users::find_person(context, sender.user_id)) {
+    users::store_person(context, sender.user_id, sender.installation(), facts->name);
   }
   MessageBuilder out;
   out.line('<' + escape(context.settings().console_url + "/ui/#/link/" + link.text()) +
@@ -59,4 +59,4 @@ Outcome offer_web_link(Session& session) {
   return {.reply = out.finish(), .verb = "web"};
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -3,9 +3,9 @@
 
 #include "slack/chat/front/session.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 // Defers the request while it asks Slack whether the sender is a full member.
 [[nodiscard]] Outcome offer_web_link(Session& session);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

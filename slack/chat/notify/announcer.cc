@@ -10,7 +10,7 @@
 #include "slack/incident/view/task_lines.h"
 #include "slack/json/json_reader.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 // A summary's stored value is the hash of what it shows, or else means that this is unknown.
@@ -141,4 +141,4 @@ void plan_summary(Turn& turn) {
                   : propose_update(turn, *kept, text, hash);
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -3,9 +3,9 @@
 
 #include "slack/chat/notify/turn.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 // Removes the summary if the incident is withdrawn or its channel becomes private.
 void plan_summary(Turn& turn);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

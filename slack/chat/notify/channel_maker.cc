@@ -11,7 +11,7 @@
 #include "slack/json/json_reader.h"
 #include "slack/users/user_info.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 constexpr std::size_t kInvitedMax = 30;  // Further participants can join by themselves.
@@ -77,7 +77,7 @@ void propose_creator_check(Turn& turn, const ChannelRequest& request) {
   const auto on_result = [handle = turn.handle, request](const ApiOutcome& outcome) {
     if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
     handle.memory.creator_checked =
-        !is_outsider(child(outcome.json(), "user"), {request.team, request.enterprise});
+        !users::is_outsider(child(outcome.json(), "user"), {request.team, request.enterprise});
     if (handle.memory.creator_checked) return;
     give_up_channel(handle, {ApiVerdict::kRefused, "user_is_restricted"});
   };
@@ -166,4 +166,4 @@ void plan_channel(Turn& turn) {
                                 : propose_creation(turn, request, to);
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -3,9 +3,9 @@
 
 #include "slack/chat/notify/turn.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 // Slack allows each name once, so a repeated call finds the channel instead of creating another.
 void plan_channel(Turn& turn);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -10,7 +10,7 @@
 #include "slack/incident/view/phrases.h"
 #include "slack/json/json_reader.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 constexpr std::size_t kNoticesPerMessageMax = 1500;  // Their ids must fit into one field.
@@ -203,4 +203,4 @@ void plan_searches(Turn& turn) {
   }
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -10,7 +10,7 @@
 
 #include "slack/chat/notify/turn.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 [[nodiscard]] NoticeId notice_id(std::initializer_list<std::string_view> parts);
 
@@ -29,4 +29,4 @@ void plan_searches(Turn& turn);
   return {message.fallback, to_json(message.blocks)};
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -8,7 +8,7 @@
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/links/links.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 constexpr std::string_view kActivityKeyPrefix = "tchannel/";
@@ -90,7 +90,9 @@ class NoticeFeature final : public Feature {
   std::optional<crdt::Instant> run_pass(FeatureContext& context) {
     const crdt::Instant now = context.now().steady;
     if (!pass_at_ || *pass_at_ > now) return pass_at_;
-    const LaneGate gate = [&](const Lane& lane) { return lane_opens_at(context, lane); };
+    const work::LaneGate gate = [&](const work::Lane& lane) {
+      return lane_opens_at(context, lane);
+    };
     for (int i = 0; i < kIncidentsPerPass; ++i) {
       const auto id = schedule_.next(now, gate);
       if (!id) break;
@@ -145,7 +147,7 @@ class NoticeFeature final : public Feature {
     const auto waits = incident.examine([this, id] { examine_at(id, context_->now().steady); });
     if (incident.calling()) return;
     if (waits.time) schedule_.wait_until(id, *waits.time);
-    for (const Lane& lane : waits.lanes) schedule_.wait_in(id, lane, incident.queued_at());
+    for (const work::Lane& lane : waits.lanes) schedule_.wait_in(id, lane, incident.queued_at());
     if (!waits.time && waits.lanes.empty()) incidents_.erase(id);
   }
 
@@ -170,7 +172,7 @@ class NoticeFeature final : public Feature {
   FeatureContext* context_ = nullptr;
   // Invariant: each incident is either in schedule_ or waiting for a response.
   std::map<ChannelId, WatchedIncident> incidents_;
-  Schedule<ChannelId> schedule_;
+  work::Schedule<ChannelId> schedule_;
   std::optional<std::string> scanned_until_ = "";  // The last key read. Absent after the scan.
   std::optional<crdt::Instant> scan_at_;
   std::optional<crdt::Instant> pass_at_ = crdt::Instant::min();
@@ -182,4 +184,4 @@ std::unique_ptr<Feature> make_notice_feature(std::shared_ptr<Shared> shared, Not
   return std::make_unique<NoticeFeature>(std::move(shared), limits);
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

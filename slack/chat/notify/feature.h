@@ -8,7 +8,7 @@
 #include "slack/chat/notify/shared.h"
 #include "slack/feature/feature.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 struct NoticeLimits {
   std::size_t incidents = 16'384;               // Further changes wait in the log.
@@ -18,4 +18,4 @@ struct NoticeLimits {
 [[nodiscard]] std::unique_ptr<Feature> make_notice_feature(std::shared_ptr<Shared> shared,
                                                            NoticeLimits limits = {});
 
-}  // namespace slack::incident
+}  // namespace slack::chat

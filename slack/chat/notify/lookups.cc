@@ -8,7 +8,7 @@
 #include "slack/json/json_reader.h"
 #include "slack/users/people.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 // Slack is asked again when the incident changes this long after the last answer. An event normally
@@ -34,7 +34,8 @@ void propose_person_lookup(Turn& turn, const std::string& user) {
   const auto on_result = [&context = turn.handle.context, user,
                           installation = turn.address().installation](const ApiOutcome& outcome) {
     if (!is_final_answer(outcome)) return;
-    store_person(context, user, installation, real_name_of(child(outcome.json(), "user")));
+    users::store_person(context, user, installation,
+                        users::real_name_of(child(outcome.json(), "user")));
   };
   turn.propose("name lookup", kUserInfo, {json_text({{"user", user}}), on_result});
 }
@@ -52,11 +53,11 @@ void plan_lookups(Turn& turn) {
   }
   for (const std::string& user : participants_of(turn.document, incident)) {
     if (!is_user_id(user) || !is_slack_id(user)) continue;
-    const auto person = find_person(turn.handle.context, user);
+    const auto person = users::find_person(turn.handle.context, user);
     if (!person || person->asked + kPersonFactsLast < changed) {
       return propose_person_lookup(turn, user);
     }
   }
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

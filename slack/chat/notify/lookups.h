@@ -4,8 +4,8 @@
 
 #include "slack/chat/notify/turn.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 void plan_lookups(Turn& turn);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

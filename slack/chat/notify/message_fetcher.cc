@@ -10,7 +10,7 @@
 #include "slack/json/json_reader.h"
 #include "slack/outbound/mrkdwn.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 // If Slack refuses, `message` has no text, and the task or the timeline gets only a link.
@@ -66,4 +66,4 @@ void plan_fetches(Turn& turn) {
   }
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -7,7 +7,7 @@
 #include "slack/inbound/request.h"
 #include "slack/incident/change/draft.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 void plan_fetches(Turn& turn);
 
@@ -17,4 +17,4 @@ void add_message_task(Draft& draft, const std::string& channel, const UserMessag
 // The id of the task that a message has become, by a shortcut, a reaction or a mention.
 [[nodiscard]] std::string message_task_id(std::string_view channel, std::string_view ts);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -8,7 +8,7 @@
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 // The user or group whom the event gives something to do.
@@ -267,4 +267,4 @@ void collect_obstacles(Turn& turn, std::vector<Notice>& notices) {
   }
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

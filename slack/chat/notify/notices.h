@@ -8,7 +8,7 @@
 #include "slack/chat/notify/turn.h"
 #include "slack/incident/model/events.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 // Returns the users to tell about an activity, and "" if its channel should be told.
 [[nodiscard]] std::set<std::string> audiences_of(const Activity& activity);
@@ -25,4 +25,4 @@ void collect_obstacles(Turn& turn, std::vector<Notice>& notices);
 // The reminders that are due. Asks for another turn when the next one will be.
 void collect_reminders(Turn& turn, std::vector<Notice>& notices);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

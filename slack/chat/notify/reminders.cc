@@ -5,7 +5,7 @@
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 // A condition that lasts is raised again after twice and four times its delay.
@@ -89,4 +89,4 @@ void collect_reminders(Turn& turn, std::vector<Notice>& notices) {
   remind_of_tasks(turn, notices);
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -7,7 +7,7 @@
 #include "slack/incident/model/tasks.h"
 #include "slack/json/json_reader.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 std::uint32_t user_hash(std::string_view user) {
@@ -53,4 +53,4 @@ void Visibility::learn(const ChannelId& channel, crdt::Instant now, const ApiOut
   known_[channel] = {is_public, now};
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -7,13 +7,13 @@
 #include <string>
 #include <vector>
 
+#include "slack/chat/scope.h"
+#include "slack/incident/fold/stats_source.h"
 #include "slack/incident/links/merge_queue.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/settings/store.h"
 
-namespace slack::incident {
-
-class ReadModels;
+namespace slack::chat {
 
 // Lists the incidents that are open or have assigned open tasks. It is rebuilt at startup.
 class Directory {
@@ -56,7 +56,7 @@ struct Shared {
   Directory directory;
   Visibility visibility;
   MergeQueue merges;
-  ReadModels* models = nullptr;  // Owned by the model feature, if this replica runs it.
+  StatsSource* stats = nullptr;  // Owned by the model feature, if this replica runs it.
 };
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -5,7 +5,7 @@
 
 #include "slack/json/json_reader.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 void record_channel_info(const Handle& handle, const nlohmann::json& channel) {
   constexpr std::size_t kChannelNameBytesMax = 320;  // Slack allows 80 characters.
@@ -42,4 +42,4 @@ std::optional<bool> is_public(Turn& turn) {
   return std::nullopt;
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -19,7 +19,7 @@
 #include "slack/incident/model/notice_record.h"
 #include "slack/incident/view/message_builder.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 // An event or a reminder that could not be delivered within this time is dropped.
 inline constexpr std::chrono::hours kNoticeLifetime{24};
@@ -122,4 +122,4 @@ void record_channel_info(const Handle& handle, const nlohmann::json& channel);
 // and returns nothing.
 [[nodiscard]] std::optional<bool> is_public(Turn& turn);
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -10,7 +10,7 @@
 #include "slack/chat/notify/notices.h"
 #include "slack/work/backoff.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 constexpr std::chrono::seconds kOutageRetryMax{30};    // Bounds the delay after Slack recovers.
@@ -24,8 +24,8 @@ std::string owner_key(const std::string& installation) {
 
 }  // namespace
 
-crdt::Instant lane_opens_at(FeatureContext& context, const Lane& lane) {
-  if (!context.owns(owner_key(lane.installation))) return context.now().steady + kPollEvery;
+crdt::Instant lane_opens_at(FeatureContext& context, const work::Lane& lane) {
+  if (!context.owns(owner_key(lane.installation))) return context.now().steady + work::kPollEvery;
   return context.next_call_at({lane.installation, lane.method});
 }
 
@@ -53,7 +53,7 @@ WatchedIncident::Waits WatchedIncident::examine(const std::function<void()>& on_
   }
   const auto stored = context.copy_of(handle_.id.notice_key());
   const auto document = context.document(handle_.id.incident_key());
-  if (!stored || !document) return {context.now().steady + kRepairWait};
+  if (!stored || !document) return {context.now().steady + work::kRepairWait};
   const NoticeRecord record = read_notice_record(*stored);
   const Incident incident = read_incident(**document, handle_.id);
   Turn turn{handle_,
@@ -102,14 +102,14 @@ WatchedIncident::Waits WatchedIncident::start_first(Turn& turn,
   for (const Step& step : turn.steps) {
     const auto failure = failures_.find(step.name);
     if (failure != failures_.end() && !turn.reached(failure->second.retry_at)) continue;
-    const Lane lane{step.target.installation, step.target.method};
+    const work::Lane lane{step.target.installation, step.target.method};
     if (lane_opens_at(context, lane) > turn.steady()) {
       waits.lanes.push_back(lane);
       continue;
     }
     if (!turn.reached(context.next_call_at(step.target))) continue;
     auto call = step.prepare();
-    if (!call) return {turn.steady() + kRepairWait};
+    if (!call) return {turn.steady() + work::kRepairWait};
     const auto on_result = [this, name = step.name, finish = call->on_result,
                             on_done](const ApiOutcome& outcome) {
       calling_ = false;
@@ -119,7 +119,7 @@ WatchedIncident::Waits WatchedIncident::start_first(Turn& turn,
       on_done();
     };
     calling_ = context.call(step.target, std::move(call->arguments), on_result);
-    return {calling_ ? std::nullopt : std::optional(turn.steady() + kRepairWait)};
+    return {calling_ ? std::nullopt : std::optional(turn.steady() + work::kRepairWait)};
   }
   waits.time = turn.review_at;
   return waits;
@@ -137,8 +137,8 @@ void WatchedIncident::record_result(const std::string& step, const ApiOutcome& o
                          handle_.id.name() + ": " + outcome.error);
   }
   failure.outcome = outcome;
-  failure.retry_at =
-      now + backoff(++failure.count, outcome.transient() ? kOutageRetryMax : kRefusalRetryMax);
+  failure.retry_at = now + work::backoff(++failure.count,
+                                         outcome.transient() ? kOutageRetryMax : kRefusalRetryMax);
 }
 
 std::optional<std::uint64_t> WatchedIncident::oldest_pending_row() const {
@@ -166,4 +166,4 @@ void WatchedIncident::add_to(Backlog& backlog) const {
   }
 }
 
-}  // namespace slack::incident
+}  // namespace slack::chat

@@ -10,18 +10,18 @@
 #include "slack/feature/backlog.h"
 #include "slack/work/schedule.h"
 
-namespace slack::incident {
+namespace slack::chat {
 
 // Returns when this peer may next call the lane's method. All of a workspace's calls share their
 // rate limits, so notices have the same owner as boards.
-[[nodiscard]] crdt::Instant lane_opens_at(FeatureContext& context, const Lane& lane);
+[[nodiscard]] crdt::Instant lane_opens_at(FeatureContext& context, const work::Lane& lane);
 
 class WatchedIncident {
  public:
   // What the incident waits for. If it is empty and no call is under way, the incident is done.
   struct Waits {
     std::optional<crdt::Instant> time;
-    std::vector<Lane> lanes;
+    std::vector<work::Lane> lanes;
   };
 
   WatchedIncident(FeatureContext& context, Shared& shared, ChannelId id)
@@ -64,4 +64,4 @@ class WatchedIncident {
   bool was_absent_ = false;
 };
 
-}  // namespace slack::incident
+}  // namespace slack::chat

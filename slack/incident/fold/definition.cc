@@ -5,6 +5,7 @@
 #include <span>
 
 #include "crdt/base/number_in.h"
+#include "slack/inbound/read_id.h"
 #include "slack/incident/fold/facts.h"
 #include "slack/incident/settings/settings.h"
 #include "slack/json/json_reader.h"
@@ -71,10 +72,10 @@ std::string read_filter_value(const ValueReader& item, Dimension dimension, cons
   if (value.empty()) return value;
   if (dimension == Dimension::kPhase) std::ignore = read_choice<int>(item, value, kPhases);
   if (dimension == Dimension::kPerson || dimension == Dimension::kActor) {
-    std::ignore = item.id("UWS", "a user's id, such as U012AB3CD");
+    std::ignore = read_slack_id(item, "UWS", "a user's id, such as U012AB3CD");
   }
   if (dimension == Dimension::kWorkspace) {
-    std::ignore = item.id("TE", "a workspace's id, such as T012AB3CD");
+    std::ignore = read_slack_id(item, "TE", "a workspace's id, such as T012AB3CD");
   }
   if (dimension == Dimension::kIncident && !ChannelId::from_name(value)) {
     item.fail("expected a workspace and a channel, such as T012AB3CD/C061EG9T2");

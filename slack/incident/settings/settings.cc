@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/inbound/read_id.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/json/json_reader.h"
 #include "slack/json/value_reader.h"
@@ -94,7 +95,8 @@ void read_permission(const ValueReader& value, bool has_lead, Permission& permis
   const auto read = [&](const ValueReader& item) {
     const bool word = item.json() == "anyone" || (has_lead && item.json() == "lead");
     permission.allowed.insert(word ? item.json().get<std::string>()
-                                   : item.id("UW", has_lead ? R"("anyone", "lead" or a user's id)"
+                                   : read_slack_id(item, "UW",
+                                                   has_lead ? R"("anyone", "lead" or a user's id)"
                                                             : R"("anyone" or a user's id)"));
   };
   if (value.json().is_string()) return read(value);
@@ -104,13 +106,13 @@ void read_permission(const ValueReader& value, bool has_lead, Permission& permis
 void read_announcements(const ValueReader& value, std::map<std::string, std::string>& channels) {
   constexpr std::string_view kChannel = "a channel's id, such as \"C012AB3CD\"";
   if (!value.present()) return;
-  if (!value.json().is_object()) channels[""] = value.id("CG", kChannel);
+  if (!value.json().is_object()) channels[""] = read_slack_id(value, "CG", kChannel);
   if (!value.json().is_object()) return;
   for (const auto& item : value.json().items()) {
     if (!item.key().starts_with('T') && !item.key().starts_with('E')) {
       value[item.key()].fail("the key must be the id of a workspace or an organization");
     }
-    channels[item.key()] = value[item.key()].id("CG", kChannel);
+    channels[item.key()] = read_slack_id(value[item.key()], "CG", kChannel);
   }
 }
 
@@ -121,7 +123,7 @@ PresetTask read_preset(const ValueReader& item) {
   PresetTask task{markup_from_plain(item["text"].text(1, kPresetCharsMax))};
   if (!item["assignees"].present()) return task;
   for (const ValueReader& user : item["assignees"].items(0, kUsersMax)) {
-    task.assignees.push_back(user.id("UWS", "the id of a user or a user group"));
+    task.assignees.push_back(read_slack_id(user, "UWS", "the id of a user or a user group"));
   }
   return task;
 }

@@ -52,24 +52,24 @@ void Agenda::pause(const Account& account, std::string_view lane, std::chrono::m
 }
 
 std::optional<Account> Agenda::take() {
-  auto account =
-      schedule_.next(context_.now().steady, [this](const Lane& lane) { return opens_at(lane); });
+  auto account = schedule_.next(context_.now().steady,
+                                [this](const work::Lane& lane) { return opens_at(lane); });
   if (account) schedule_.cancel(*account);
   return account;
 }
 
 std::optional<crdt::Instant> Agenda::deadline() const {
-  return schedule_.deadline([this](const Lane& lane) { return opens_at(lane); });
+  return schedule_.deadline([this](const work::Lane& lane) { return opens_at(lane); });
 }
 
-crdt::Instant Agenda::opens_at(const Lane& lane) const {
+crdt::Instant Agenda::opens_at(const work::Lane& lane) const {
   crdt::Instant at = context_.now().steady;
-  if (!owns(lane.installation)) return at + kPollEvery;
+  if (!owns(lane.installation)) return at + work::kPollEvery;
   const std::string_view method = lane.method == kSweepLane ? kGetProfile : lane.method;
   const bool calls_slack = !method.starts_with('~');
   if (const auto gate = gates_.find(lane); gate != gates_.end()) {
     if (gate->second.occupants.size() >= (calls_slack ? 1 : kConcurrentDownloads))
-      return at + kPollEvery;
+      return at + work::kPollEvery;
     at = std::max(at, gate->second.paused_until);
   }
   if (!calls_slack) return at;

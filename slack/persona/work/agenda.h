@@ -33,7 +33,7 @@ struct Attempts {
   // Returns the number of consecutive failures.
   int fail(crdt::Instant now) {
     running = false;
-    retry_at = now + backoff(++failures, std::chrono::minutes(1));
+    retry_at = now + work::backoff(++failures, std::chrono::minutes(1));
     return failures;
   }
 };
@@ -68,11 +68,11 @@ class Agenda {
     crdt::Instant paused_until = crdt::Instant::min();
   };
 
-  [[nodiscard]] crdt::Instant opens_at(const Lane& lane) const;
+  [[nodiscard]] crdt::Instant opens_at(const work::Lane& lane) const;
 
   FeatureContext& context_;
-  Schedule<Account> schedule_;
-  std::map<Lane, Gate> gates_;
+  work::Schedule<Account> schedule_;
+  std::map<work::Lane, Gate> gates_;
 };
 
 }  // namespace slack::persona

@@ -134,7 +134,7 @@ bool Applier::try_write(const Turn& turn, const ProfileWrite& write) {
                      repeated = repetitions(turn.user.history, write)](bool succeeded) {
     if (succeeded) bench_.context.count(half == kName ? "persona_names_set" : "persona_photos_set");
     if (succeeded && repeated > 1)
-      attempts.retry_at = bench_.now() + backoff(repeated, std::chrono::minutes(1));
+      attempts.retry_at = bench_.now() + work::backoff(repeated, std::chrono::minutes(1));
     bench_.agenda.wake(account, kStatusLane);
   };
   if (!calls_.write(turn, write, attempts, done)) {

@@ -32,7 +32,7 @@ void Cleaner::advance(const Turn& turn, bool told) {
   // deleted in the background.
   if (mode == Mode::kDisconnecting &&
       !bench_.tokens.revoke(turn.account, turn.user.disconnection.time)) {
-    return bench_.agenda.wake_after(turn.account, kRepairWait);
+    return bench_.agenda.wake_after(turn.account, work::kRepairWait);
   }
   // For an absent user, this removes what another peer wrote during the disconnection.
   bench_.store.update(turn.account, [](User& user) { user = {.claims = user.claims}; });
@@ -48,7 +48,7 @@ bool Cleaner::restored(const Turn& turn, bool told) {
   if (!turn.plan.done() || turn.plan.awaits_echo || applier_.calling(turn.account)) return false;
   if (bench_.now() < departure.limit && (!told || is_unsettled(turn, context.slack_time()) ||
                                          !context.all_peers_hold(departure.row))) {
-    bench_.agenda.wake_after(turn.account, kPollEvery);
+    bench_.agenda.wake_after(turn.account, work::kPollEvery);
     return false;
   }
   return turn.user.refusals.contains(kReadTopic) || applier_.refresh(turn);
@@ -64,7 +64,7 @@ void Cleaner::release_pictures(const Turn& turn) {
         known.try_emplace(claim, bench_.now() + kUnusedPictureGrace).first->second;
     if (leaving || bench_.agenda.reached(turn.account, at)) {
       if (bench_.store.release(turn.account, claim, hash)) continue;
-      bench_.agenda.wake_after(turn.account, kRepairWait);
+      bench_.agenda.wake_after(turn.account, work::kRepairWait);
     }
     waiting.emplace(claim, at);
   }

@@ -42,7 +42,7 @@ void Importer::start(const Job& job) {
                                : PictureOutcome{{}, "it is no longer stored", true});
   }
   if (const auto shared = downloads_.find(job.download_id()); shared != downloads_.end()) {
-    if (shared->second.empty()) return bench_.agenda.wake_after(job.account, kPollEvery);
+    if (shared->second.empty()) return bench_.agenda.wake_after(job.account, work::kPollEvery);
     if (const auto picture = bench_.store.picture(shared->second)) return finish(job, {*picture});
   }
   if (downloads_.size() >= kDownloadsRemembered) downloads_.erase(downloads_.begin());

@@ -30,11 +30,11 @@ std::optional<crdt::Instant> Worker::tick() {
     if (!account) break;
     examine(*account);
   }
-  if (!scan_.done()) return bench_.now() + kSlicePause;
+  if (!scan_.done()) return bench_.now() + work::kSlicePause;
   refill_queues();
   report_sizes();
   const auto deadline = bench_.agenda.deadline();
-  return deadline ? std::max(*deadline, bench_.now() + kSlicePause) : deadline;
+  return deadline ? std::max(*deadline, bench_.now() + work::kSlicePause) : deadline;
 }
 
 Backlog Worker::backlog() const {
@@ -52,7 +52,7 @@ void Worker::examine(const Account& account) {
   // Peers that have the OAuth settings serve the users who have tokens.
   if (!user || !tokens || (tokens->stored && !context.settings().oauth())) {
     applier_.advance({account});  // Frees a lane that the user may have reserved.
-    if (context.settings().oauth()) bench_.agenda.wake_after(account, kRepairWait);
+    if (context.settings().oauth()) bench_.agenda.wake_after(account, work::kRepairWait);
     return;
   }
   Turn turn{account, *std::move(user)};

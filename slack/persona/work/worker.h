@@ -34,7 +34,7 @@ class Worker {
   Importer importer_{bench_};
   Notifier notifier_{bench_};
   Cleaner cleaner_{bench_, applier_};
-  KeyScan scan_{kUserKeyPrefix};
+  work::KeyScan scan_{kUserKeyPrefix};
   std::optional<Directory::Totals> reported_;
 };
 

@@ -221,8 +221,8 @@ TEST(BoardFaults, MoreChannelsThanThePeerTracksAllGetBoardsWhilePinsFail) {
   Workspace work(1, 1, [](std::size_t, node::ReplicaConfig& config) {
     config.make_features = [] {
       slack::Features features;
-      features.push_back(slack::incident::make_feature());
-      features.push_back(slack::incident::make_board_feature(4));
+      features.push_back(slack::chat::make_feature());
+      features.push_back(slack::chat::make_board_feature(4));
       return features;
     };
   });

@@ -57,7 +57,7 @@ class ModelChecks : public testing::Test {
 
   void erase_shares(NodeIndex node) {
     const crdt::Bytes shares =
-        crdt::keyspace::local_rows("models").append(slack::incident::kShareRows);
+        crdt::keyspace::local_rows("models").append(slack::models::kShareRows);
     node::Store& store = cluster.store(node);
     for (const auto& [key, value] : rows_of(store)) {
       if (!key.starts_with(shares)) continue;

@@ -6,7 +6,7 @@
 #include "slack/incident/model/incident.h"
 #include "slack/incident/vocabulary/alert_source.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 namespace {
 
 crdt::WallTime minute(int number) { return crdt::WallTime(std::chrono::minutes(number)); }
@@ -71,4 +71,4 @@ TEST(AlertEpisodes, ARepeatedDeclarationYieldsToAnEarlierWithdrawal) {
 }
 
 }  // namespace
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

@@ -13,7 +13,7 @@
 #include "slack/outbound/markup.h"
 #include "slack/text/utf8.h"
 
-namespace slack::incident::alerts {
+namespace slack::alerts {
 namespace {
 
 std::string body_with(const std::string& alert) {
@@ -128,4 +128,4 @@ RC_GTEST_PROP(AlertWording, AnyTextStaysTextAndFitsInASentence, ()) {
 }
 
 }  // namespace
-}  // namespace slack::incident::alerts
+}  // namespace slack::alerts

@@ -7,7 +7,7 @@
 #include "crdt/base/rng.h"
 #include "tests/support/seed.h"
 
-namespace slack::incident::webhooks {
+namespace slack::webhooks {
 namespace {
 
 TEST(WebhookSecret, DecodesWhatOpenSslEncodesWithinTheSpecifiedSizes) {
@@ -29,4 +29,4 @@ TEST(WebhookSecret, DecodesWhatOpenSslEncodesWithinTheSpecifiedSizes) {
 }
 
 }  // namespace
-}  // namespace slack::incident::webhooks
+}  // namespace slack::webhooks

@@ -144,11 +144,11 @@ TEST(AlertIntake, OpensANewIncidentOnlyForAnAlertThatBeganAfterTheResolution) {
 
 TEST(AlertIntake, RemembersOnlyTheNewestEpisodes) {
   Desk desk;
-  for (std::size_t i = 0; i <= slack::incident::alerts::kEpisodesKept; ++i) {
+  for (std::size_t i = 0; i <= slack::alerts::kEpisodesKept; ++i) {
     EXPECT_EQ(desk.deliver({desk.alert("web-1")}), "opened");
     desk.command("resolve");
   }
-  EXPECT_EQ(leaves_under(desk, "alert/g/"), 2 * slack::incident::alerts::kEpisodesKept);
+  EXPECT_EQ(leaves_under(desk, "alert/g/"), 2 * slack::alerts::kEpisodesKept);
 }
 
 TEST(AlertIntake, CountsTheAlertsThatDoNotFitOnTheTimeline) {
@@ -158,7 +158,7 @@ TEST(AlertIntake, CountsTheAlertsThatDoNotFitOnTheTimeline) {
     while (alerts.size() < count) alerts.push_back(desk.alert(std::to_string(alerts.size())));
     return desk.deliver(alerts);
   };
-  constexpr std::size_t kListed = slack::incident::alerts::kListedAlertsMax;
+  constexpr std::size_t kListed = slack::alerts::kListedAlertsMax;
   EXPECT_EQ(grow_to(kListed + 10), "opened");
   EXPECT_EQ(grow_to(kListed + 11), "repeated");
   EXPECT_EQ(grow_to(kListed + 40), "updated");
@@ -196,7 +196,7 @@ TEST(AlertIntake, CollectsAStormInOneSummaryIncident) {
 }
 
 TEST(AlertIntake, StoresABoundedAmountForAnyNumberOfGroups) {
-  using namespace slack::incident::alerts;
+  using namespace slack::alerts;
   Desk desk;
   desk.configure("alerts", R"({"storm": {"max_incidents": 1}})");
   desk.split_off(0);

@@ -71,13 +71,12 @@ struct Site {
   Receiver hook{cluster};
 };
 
-std::function<void(std::size_t, node::ReplicaConfig&)> with_limits(
-    slack::incident::webhooks::Limits limits) {
+std::function<void(std::size_t, node::ReplicaConfig&)> with_limits(slack::webhooks::Limits limits) {
   return [limits](std::size_t, node::ReplicaConfig& config) {
     config.make_features = [limits, endpoints = config.app.webhooks] {
       slack::Features features;
-      slack::incident::add_features(features);
-      slack::incident::webhooks::add_features(features, endpoints, limits);
+      slack::chat::add_features(features, nullptr);
+      slack::webhooks::add_features(features, endpoints, limits);
       return features;
     };
   };

@@ -7,7 +7,7 @@
 #include "slack/chat/board/steps.h"
 #include "tests/support/seed.h"
 
-namespace slack::incident {
+namespace slack::chat {
 namespace {
 
 using Kind = BoardStep::Kind;
@@ -137,4 +137,4 @@ TEST(BoardRecord, TakesNoPeersWordForAMessageThatNobodyCanName) {
 }
 
 }  // namespace
-}  // namespace slack::incident
+}  // namespace slack::chat
