@@ -1,5 +1,12 @@
 // Follows one user's profile in the fake Slack, and judges what it shows once the cluster is idle.
-// It knows who made each change, which the product has to infer. See docs/simulation.md.
+// It knows who made each change, which the product has to infer.
+//
+// Excused:
+// - A change by hand is overwritten by a call sent within 15 s, if its sender had not read the
+//   change and no peer that knew the user as connected accepted an event that shows it.
+// - A change by hand stays visible, if no accepted event showed the emoji that it was made under.
+// - A lost disk or a peer removed by force held the only copy of a change to the user's data. Any
+//   value shown up to 25 s after the loss may then pass as the user's own.
 #pragma once
 
 #include <map>

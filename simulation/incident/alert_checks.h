@@ -1,4 +1,10 @@
 // Checks the incidents that alerts have opened against what the peers acknowledged.
+//
+// 1. A group has at most one open incident. Two incidents share an alert only if one has an alert
+//    that began after the other was resolved, or that fired again.
+// 2. An acknowledged alert is on a timeline, or its group is in a storm's summary. So is its
+//    resolution, unless the group has five newer incidents (four in a run with clock jumps).
+// 3. Nothing appears twice in an incident, and no alert undoes what people have set.
 #pragma once
 
 #include <map>

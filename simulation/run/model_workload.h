@@ -1,4 +1,7 @@
 // Plays a plan's model steps through the admin API, and checks results against the reference fold.
+//
+// A live result must equal the fold of that peer's store, and after healing all peers must agree.
+// Excused: a peer that has reported a record that no peer could repair.
 #pragma once
 
 #include <functional>

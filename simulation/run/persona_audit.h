@@ -1,5 +1,9 @@
 // Checks the persona workload on the healed cluster in three stages: as the plan left it, with all
 // statuses cleared, and with all users disconnected.
+//
+// In each stage, queues must drain, unused pictures be deleted, and no disk hold a token in clear.
+// Excused: a user whose token was lost with its only copy, or with the response to its refresh, may
+// stay pending or disconnecting until they consent again in the second stage.
 #pragma once
 
 #include <functional>
