@@ -4,7 +4,7 @@
 #   <folder>_slow_test   slow    tests/<folder>/**/*_law_test.cc and *_exhaustive_test.cc
 #   <folder>_test        fast    every other tests/<folder>/**/*_test.cc
 #   cluster_test         slow    tests/cluster/**/*_test.cc
-#   tidy_test            fast    tests/tidy_test.cc
+#   tidy_test            fast    tests/tidy_test.cc and tests/manual_test.cc
 #
 # ctest runs a fast program once per suite and a slow program once per test case.
 
@@ -130,7 +130,8 @@ if(TARGET package_files)
 endif()
 
 # The style checks link none of Muster's libraries, so they run even if those do not compile.
-muster_test_program(tidy_test tidy_test.cc support/folder_rules.cc support/source_text.cc)
+muster_test_program(tidy_test tidy_test.cc manual_test.cc support/folder_rules.cc
+                    support/source_text.cc)
 add_dependencies(fast_tests tidy_test)
 muster_entries(tidy_test tidy suite "${fast_properties}")
 

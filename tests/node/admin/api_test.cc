@@ -3,7 +3,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <set>
+#include <string>
+
 #include "tests/support/admin_tokens.h"
+#include "tests/support/manual.h"
 #include "tests/support/replica_cluster.h"
 
 namespace {
@@ -61,6 +65,24 @@ TEST_F(AdminApi, ListsWhatThereIs) {
     EXPECT_NE(route["what"], "") << route;
     EXPECT_NE(route["role"], "nobody") << route;
   }
+}
+
+// The OpenAPI document describes the routes under /api/v1, and /ui is the console.
+TEST_F(AdminApi, TheManualListsExactlyTheAdminRoutes) {
+  std::set<std::string> served;
+  const json index = json::parse(ask("/").body);
+  for (const json& route : index["routes"]) {
+    const auto path = route["path"].get<std::string>();
+    if (path.starts_with("/api/v1/") || path.starts_with("/ui")) continue;
+    served.insert(route["method"].get<std::string>() + ' ' + path);
+  }
+  std::set<std::string> listed;
+  for (const auto& route :
+       tests::names_in_manual("docs/reference/http-api.md", "## Admin routes")) {
+    const bool has_placeholder = route.ends_with("/KEY") || route.ends_with("/NAME");
+    listed.insert(has_placeholder ? route.substr(0, route.rfind('/') + 1) : route);
+  }
+  EXPECT_THAT(listed, testing::ContainerEq(served));
 }
 
 TEST_F(AdminApi, AnUnknownAddressAndAWrongMethodSayWhatToDo) {

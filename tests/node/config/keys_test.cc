@@ -5,6 +5,7 @@
 #include <set>
 
 #include "tests/node/config/fixture.h"
+#include "tests/support/manual.h"
 #include "tests/support/places.h"
 
 namespace {
@@ -56,6 +57,19 @@ TEST_F(ConfigKeys, TheManualListsExactlyTheKeysThatReload) {
     if (name.ends_with("_env")) name.replace(name.size() - 3, 3, "file");
     EXPECT_EQ(table.find('`' + name + '`') != std::string::npos, key.adopt != nullptr) << name;
   }
+}
+
+TEST_F(ConfigKeys, TheManualListsExactlyTheKeysOfTheTable) {
+  std::set<std::string> listed;
+  for (const char* heading : {"## Keys", "### OAuth", "### S3"}) {
+    listed.merge(tests::names_in_manual("docs/reference/configuration.md", heading));
+  }
+  std::set<std::string> keys;
+  for (const node::ConfigKey& key : node::config_keys()) {
+    const bool sampled = key.name.starts_with("metrics.") && key.name != "metrics.csv";
+    if (!key.name.ends_with("_env")) keys.insert(sampled ? "metrics.NAME" : key.name);
+  }
+  EXPECT_THAT(listed, testing::ContainerEq(keys));
 }
 
 TEST_F(ConfigKeys, AdoptsEverySettingThatReloads) {
