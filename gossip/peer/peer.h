@@ -7,7 +7,7 @@
 // Output must not leave before the commit, because an acknowledgement means "durable here".
 //
 // A peer that violates the protocol loses its link, and a Notice gives the reason. Only the
-// messages before the violation take effect. docs/replication.md lists the components.
+// messages before the violation take effect. docs/design/replication.md lists the components.
 #pragma once
 
 #include <cstddef>

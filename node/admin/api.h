@@ -1,4 +1,4 @@
-// The admin API: the JSON routes on a peer's admin listener. See docs/admin-api.md.
+// The admin API: the JSON routes on a peer's admin listener. See docs/reference/http-api.md.
 //
 // admin_routes() is the route table. A request's token, path, method, role, body size and syntax
 // are checked before its handler runs. A handler puts its reply into AdminContext::effects, defers

@@ -1,4 +1,4 @@
-// GET /audit, and how the admin API's handlers add to the audit log. See docs/audit.md.
+// GET /audit, and how the admin API's handlers add to the audit log. See docs/guides/monitor.md.
 #pragma once
 
 #include <cstdint>

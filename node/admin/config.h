@@ -1,4 +1,4 @@
-// The routes that list, read, set and delete shared keys. See docs/admin-api.md.
+// The routes that list, read, set and delete shared keys. See docs/reference/http-api.md.
 //
 // `if_version` is compared in the transaction that writes, but only with this peer's state. Two
 // sides of a partition can both succeed, and the key then shows a conflict until it is set again.

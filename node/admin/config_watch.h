@@ -1,4 +1,5 @@
-// GET /watch: streams the shared keys under a prefix, then their changes. See docs/watches.md.
+// GET /watch: streams the shared keys under a prefix, then their changes.
+// See docs/reference/http-api.md.
 #pragma once
 
 #include "node/admin/api.h"

@@ -1,4 +1,5 @@
-// GET /events: replays the stored incident events, then streams new ones. See docs/watches.md.
+// GET /events: replays the stored incident events, then streams new ones.
+// See docs/reference/http-api.md.
 #pragma once
 
 #include "node/admin/api.h"

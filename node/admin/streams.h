@@ -1,7 +1,7 @@
 // The open streams of the admin API: admission, scheduling, flow control and their end.
 //
 // A stream is idle at the end of the log, ready in a round-robin queue, or blocked until its socket
-// has accepted what it was given. See docs/watches.md.
+// has accepted what it was given. See docs/reference/http-api.md.
 #pragma once
 
 #include <array>

@@ -1,4 +1,4 @@
-// An entry of the audit log, and its stored form. See docs/audit.md.
+// An entry of the audit log, and its stored form. See docs/reference/events.md.
 //
 // An entry is an immutable record. Its key is kAuditKind and an id of 48 hexadecimal digits: the
 // inverted time, the writer's replica id and its inverted log row. Keys therefore sort newest

@@ -1,4 +1,4 @@
-// The configuration file of `muster serve`. docs/configuration.md lists its keys.
+// The configuration file of `muster serve`. docs/reference/configuration.md lists its keys.
 //
 // Unknown keys are errors, because a misspelled limit would otherwise be ignored. An error names
 // the file and the key. Settings that are valid but unwise produce warnings.

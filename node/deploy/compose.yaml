@@ -1,4 +1,4 @@
-# Three Muster peers behind HAProxy, on one machine. See docs/containers.md.
+# Three Muster peers behind HAProxy, on one machine. See docs/guides/containers.md.
 #
 #   SLACK_SIGNING_SECRET=... SLACK_BOT_TOKEN=... docker compose up --detach --wait
 #
@@ -21,7 +21,7 @@ x-peer: &peer
   environment:
     SLACK_SIGNING_SECRET: ${SLACK_SIGNING_SECRET:?set it to the signing secret of the Slack app}
     SLACK_BOT_TOKEN: ${SLACK_BOT_TOKEN:-}
-    # Merged into config.json at every start. docs/configuration.md lists the keys.
+    # Merged into config.json at every start. docs/reference/configuration.md lists the keys.
     MUSTER_SETTINGS: |
       {
         "slack": {

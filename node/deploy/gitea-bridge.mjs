@@ -1,4 +1,5 @@
-// Keeps a Gitea issue for each follow-up that Muster's webhooks report. See docs/webhooks.md.
+// Keeps a Gitea issue for each follow-up that Muster's webhooks report.
+// See docs/guides/webhooks.md.
 // Environment: WEBHOOK_SECRET, GITEA_TOKEN, ISSUES_URL and PORT.
 import { Buffer } from "node:buffer";
 import console from "node:console";

@@ -1,4 +1,4 @@
-# Muster on Kubernetes: three peers that set themselves up. See docs/containers.md.
+# Muster on Kubernetes: three peers that set themselves up. See docs/guides/containers.md.
 #
 # Set both `image` fields, then run:
 #   muster bootstrap init --cluster production --file bootstrap.json --operator-dir muster-operator
@@ -82,7 +82,8 @@ spec:
           image: muster:0.2.0
           args: [bootstrap, peer, --file, /run/secrets/bootstrap/bootstrap.json]
           env:
-            # Merged into config.json at every start. docs/configuration.md lists the keys.
+            # Merged into config.json at every start.
+            # docs/reference/configuration.md lists the keys.
             - name: MUSTER_SETTINGS
               value: |
                 {

@@ -1,5 +1,5 @@
 # Prometheus alert rules for one Muster cluster that is scraped as the job "muster".
-# docs/monitoring.md explains what to do about each alert.
+# docs/guides/monitor.md explains what to do about each alert.
 groups:
   - name: muster
     rules:

@@ -1,4 +1,4 @@
-// One event as JSON for programs outside Muster. docs/watches.md describes the fields.
+// One event as JSON for programs outside Muster. docs/reference/events.md describes the fields.
 #pragma once
 
 #include <cstddef>

@@ -11,7 +11,7 @@
 
 namespace node {
 
-// The names of the server-sent events. docs/watches.md describes their data.
+// The names of the server-sent events. docs/reference/http-api.md describes their data.
 inline constexpr std::string_view kSetMessage = "set";
 inline constexpr std::string_view kDeleteMessage = "delete";
 inline constexpr std::string_view kIncidentMessage = "incident";

@@ -1,5 +1,5 @@
 // One result of a health check, as `muster doctor` and the console show it.
-// docs/troubleshooting.md lists the codes.
+// docs/guides/troubleshoot.md lists the codes.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// Converts a picture file to a profile photo. See docs/pictures.md.
+// Converts a picture file to a profile photo. See docs/reference/limits.md.
 #pragma once
 
 #include <string_view>

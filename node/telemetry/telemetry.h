@@ -1,6 +1,6 @@
 // Sends a peer's samples to Prometheus and CSV, and exports the CSV and the log to S3.
 //
-// Use it only on the loop's thread. See docs/observability.md.
+// Use it only on the loop's thread. See docs/guides/monitor.md.
 #pragma once
 
 #include <cstdint>

@@ -15,7 +15,7 @@ constexpr std::size_t kReplaysMax = 5;
 constexpr Duration kPartsWithin = 20s;  // A dozen changes of each node.
 // In microseconds: what breaks for ever does so while others still catch up from it.
 constexpr std::uint64_t kBreaksWithin = 4'000'000;
-// docs/consistency.md promises that a peer with correct clocks notices a rollback this long.
+// docs/design/consistency.md promises that a peer with correct clocks notices a rollback this long.
 constexpr Duration kVisibleRollbackMin = 4s;
 
 }  // namespace

@@ -193,7 +193,7 @@ std::vector<AlertIncident> read_alert_incidents(node::Store& store) {
 std::optional<Failure> check_alert_incidents(const std::vector<AlertIncident>& incidents,
                                              const std::vector<AcknowledgedAlertStep>& acknowledged,
                                              bool clocks_jump) {
-  // The limit in docs/alerts.md. A clock jump can make one newer incident appear older.
+  // The limit in docs/design/features.md. A clock jump can make one newer incident appear older.
   const std::size_t remembered = clocks_jump ? 4 : 5;
   for (auto one = incidents.begin(); one != incidents.end(); ++one) {
     if (auto failure = check_alert_timeline(*one)) return failure;

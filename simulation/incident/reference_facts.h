@@ -1,6 +1,7 @@
 // The first half of the reference fold: reads a whole store into the input of read models.
 //
-// It follows docs/read-models.md, and shares only decoders and document readers with the product.
+// It follows docs/guides/reports.md, and shares only decoders and document readers with the
+// product.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +14,7 @@
 
 namespace simulation {
 
-// A recorded or derived event. The maps are keyed by the names in docs/read-models.md.
+// A recorded or derived event. The maps are keyed by the names in docs/guides/reports.md.
 struct ReferenceEvent {
   std::int64_t time = 0;                      // Unix seconds.
   std::map<std::string, std::string> fields;  // Without the calendar fields.

@@ -9,7 +9,7 @@
 namespace simulation {
 
 // Returns how `result`, the body of GET /models/NAME, differs from the fold of `facts`, or an empty
-// string. Allows only the rounding and estimation errors that docs/read-models.md states.
+// string. Allows only the rounding and estimation errors that docs/guides/reports.md states.
 [[nodiscard]] std::string wrong_result(const ReferenceFacts& facts, const std::string& name,
                                        const nlohmann::json& result);
 

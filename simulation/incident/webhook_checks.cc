@@ -82,7 +82,7 @@ std::optional<Failure> check_webhook(const slack::WebhookEndpoint& endpoint,
   std::map<std::string, std::set<std::string>> sent;
   std::map<std::string, std::set<std::string>> accepted;
   // By id and timestamp. Two peers can accept one request in different seconds, and each of their
-  // records is then delivered (docs/webhooks.md).
+  // records is then delivered (docs/reference/events.md).
   std::set<std::pair<std::string, std::string>> confirmed;
   for (const WebhookRequest& request : requests) {
     if (request.url != endpoint.url) continue;

@@ -1,4 +1,4 @@
-// The rules that assign firings to episodes. docs/alerts.md states them for operators.
+// The rules that assign firings to episodes. docs/design/features.md states them.
 #pragma once
 
 #include "slack/alerts/group.h"

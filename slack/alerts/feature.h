@@ -1,4 +1,4 @@
-// The feature that receives alerts over HTTP. See docs/alerts.md.
+// The feature that receives alerts over HTTP. See docs/guides/alerts.md.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// The operator's rules for alerts, from replicated config. See docs/alerts.md.
+// The operator's rules for alerts, from replicated config. See docs/reference/configuration.md.
 #pragma once
 
 #include <chrono>

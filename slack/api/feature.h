@@ -1,4 +1,4 @@
-// The feature that serves incidents under /api/v1. See docs/api.md.
+// The feature that serves incidents under /api/v1. See docs/reference/http-api.md.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// The incident feature: takes every request about incidents. See docs/incident-design.md.
+// The incident feature: takes every request about incidents. See docs/design/features.md.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,4 @@
-// The interface between the replica and one Slack feature. See docs/features.md.
+// The interface between the replica and one Slack feature. See docs/design/features.md.
 //
 // A feature performs no I/O and holds only state that it can rebuild from the store: the replica
 // discards it after a failed commit. All methods run on the replica's thread.

@@ -40,8 +40,8 @@ struct Route {
   std::size_t body_bytes_max = kSmallBodyBytesMax;
 };
 
-// An administrative change, for the audit log (docs/audit.md). Entries are never removed, so no
-// field may hold a secret or content that can be purged.
+// An administrative change, for the audit log (docs/guides/monitor.md). Entries are never
+// removed, so no field may hold a secret or content that can be purged.
 struct AuditEvent {
   std::string_view action;  // A static string, listed in node/audit/query.cc.
   std::string target;

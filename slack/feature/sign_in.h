@@ -1,4 +1,4 @@
-// Console sessions and the one-time links that start them. See docs/access.md.
+// Console sessions and the one-time links that start them. See docs/design/security.md.
 //
 // Each *subject*, a Slack user or a token, has one document "signin/<subject>":
 //

@@ -1,4 +1,4 @@
-// Installs the app through OAuth, and rotates and revokes its tokens. See docs/slack-setup.md.
+// Installs the app through OAuth, and rotates and revokes its tokens. See docs/guides/slack-app.md.
 #pragma once
 
 #include <memory>

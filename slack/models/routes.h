@@ -1,4 +1,4 @@
-// The admin routes of the read models. See docs/read-models.md.
+// The admin routes of the read models. See docs/reference/http-api.md.
 #pragma once
 
 #include <vector>

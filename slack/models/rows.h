@@ -1,4 +1,4 @@
-// What a peer stores locally about its read models. docs/read-model-design.md explains the rules.
+// What a peer stores locally about its read models. docs/design/features.md explains the rules.
 //
 //   s                          the ReplayState
 //   p <generation> <incident>  one incident's share of one model's result

@@ -1,5 +1,5 @@
 // The JSON fields of an event that webhooks and the /events stream have in common.
-// docs/watches.md describes them.
+// docs/reference/events.md describes them.
 #pragma once
 
 #include <cstddef>

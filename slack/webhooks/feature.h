@@ -1,4 +1,4 @@
-// Outgoing webhooks. See docs/webhooks.md.
+// Outgoing webhooks. See docs/guides/webhooks.md.
 //
 // Each endpoint is a feature of its own, named "webhook:<name>". It has its own log cursor and
 // owner, and only the peers that have the endpoint announce it and can own it. The feature

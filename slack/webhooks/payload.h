@@ -1,4 +1,4 @@
-// The signed request for a message. docs/webhooks.md describes it.
+// The signed request for a message. docs/reference/events.md describes it.
 #pragma once
 
 #include <string_view>

@@ -1,4 +1,4 @@
-// `muster onboard`: loads users' pairs and pictures into the cluster. See docs/onboarding.md.
+// `muster onboard`: loads users' pairs and pictures into the cluster. See docs/guides/personas.md.
 #pragma once
 
 #include "node/cli/common/command.h"

@@ -1,4 +1,4 @@
-// A client for the persona routes of the admin API. See docs/onboarding.md.
+// A client for the persona routes of the admin API. See docs/reference/http-api.md.
 #pragma once
 
 #include <functional>

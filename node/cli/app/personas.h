@@ -1,4 +1,4 @@
-// `muster personas`: lists, exports and removes onboarded users. See docs/onboarding.md.
+// `muster personas`: lists, exports and removes onboarded users. See docs/guides/personas.md.
 #pragma once
 
 #include "node/cli/common/command.h"

@@ -1,5 +1,5 @@
 // Renders a peer's status for a terminal: a summary, the table of peers, and details.
-// docs/troubleshooting.md explains the output. Programs read the JSON instead.
+// docs/guides/troubleshoot.md explains the output. Programs read the JSON instead.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

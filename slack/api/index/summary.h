@@ -54,7 +54,7 @@ struct IncidentSummary {
 // The conflicts that users should settle: those of the incident and of tasks that are not removed.
 [[nodiscard]] std::vector<Conflict> open_conflicts(const crdt::Document& document);
 
-// See docs/access.md.
+// See docs/design/security.md.
 [[nodiscard]] bool may_see(const Caller& caller, const IncidentSummary& summary,
                            const AppSettings& settings);
 

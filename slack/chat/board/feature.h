@@ -1,4 +1,5 @@
-// The board feature: keeps one pinned, current task list in each channel. See docs/boards.md.
+// The board feature: keeps one pinned, current task list in each channel.
+// See docs/design/features.md.
 //
 // Every peer tracks the channels with unfinished work, so any of them can take over. Only the owner
 // of an installation calls Slack.

@@ -1,4 +1,4 @@
-// The definition of a read model, and its parser. See docs/read-models.md.
+// The definition of a read model, and its parser. See docs/guides/reports.md.
 #pragma once
 
 #include <chrono>

@@ -1,7 +1,7 @@
 // An ordered fold that turns an incident's events into facts: the input of read models.
 //
 // A fact is an event with what is known about it at its place in the incident's order. The fold
-// also derives two types of fact that no request records. docs/read-models.md defines all of them.
+// also derives two types of fact that no request records. docs/reference/events.md defines them.
 #pragma once
 
 #include <cstdint>

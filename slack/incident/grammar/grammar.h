@@ -1,4 +1,4 @@
-// Parses what a user typed after `/ir`. See docs/commands.md.
+// Parses what a user typed after `/ir`. See docs/reference/commands.md.
 #pragma once
 
 #include <functional>

@@ -16,7 +16,7 @@ namespace slack::incident {
 [[nodiscard]] std::vector<std::string> help_lines(std::string_view topic,
                                                   const Vocabulary& vocabulary);
 
-// Returns the Markdown that docs/commands.md must contain.
+// Returns the Markdown that docs/reference/commands.md must contain.
 [[nodiscard]] std::string command_reference();
 
 }  // namespace slack::incident

@@ -1,4 +1,5 @@
-// The incident settings, which operators store in replicated config. See docs/incident-settings.md.
+// The incident settings, which operators store in replicated config.
+// See docs/reference/configuration.md.
 #pragma once
 
 #include <chrono>

@@ -1,4 +1,4 @@
-// The exported postmortem, as Markdown or JSON. docs/incidents.md has an example of each.
+// The exported postmortem, as Markdown or JSON. docs/reference/http-api.md lists the JSON keys.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// The HTTP routes for onboarding and managing personas. See docs/onboarding.md.
+// The HTTP routes for onboarding and managing personas. See docs/reference/http-api.md.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// The admin API's paged views of onboarded users. See docs/onboarding.md.
+// The admin API's paged views of onboarded users. See docs/reference/http-api.md.
 #pragma once
 
 #include <string>

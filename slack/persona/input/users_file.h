@@ -1,4 +1,4 @@
-// The users.json format, which onboards and exports pairs. See docs/onboarding.md.
+// The users.json format, which onboards and exports pairs. See docs/reference/configuration.md.
 #pragma once
 
 #include <map>

@@ -186,7 +186,7 @@ TEST_F(IncidentStory, SurvivesAPartitionAKilledPeerAndASlackOutage) {
   const std::string page = export_postmortem() + kExampleFooter;
   expect_every_message_once();
 
-  const std::string path = source_dir() + "/docs/example-postmortem.md";
+  const std::string path = source_dir() + "/docs/start/example-postmortem.md";
   if (std::getenv("MUSTER_REWRITE") != nullptr) node::replace_file(path, page).value();
   EXPECT_EQ(without_times(page), without_times(node::read_text_file(path).value().text));
 }

@@ -1,4 +1,5 @@
-// Scheduled backups of real peers, and the runbook of docs/backup.md for the loss of every peer.
+// Scheduled backups of real peers, and the runbook of docs/guides/backup.md for the loss of every
+// peer.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

@@ -49,7 +49,7 @@ TEST_F(ConfigKeys, TheTableListsExactlyTheKeysThatTheLoaderReads) {
 
 TEST_F(ConfigKeys, TheManualListsExactlyTheKeysThatReload) {
   const std::string page =
-      node::read_text_file(tests::source_dir() + "/docs/configuration.md").value().text;
+      node::read_text_file(tests::source_dir() + "/docs/reference/configuration.md").value().text;
   const std::size_t begin = page.find("| Reloaded keys |");
   const std::string table = page.substr(begin, page.find("\n\n", begin) - begin);
   for (const node::ConfigKey& key : node::config_keys()) {

@@ -21,7 +21,7 @@ function checkCoverage() {
   const tested = yaml.load(readRelative("alerts_test.yaml")).tests
     .flatMap((test) => test.alert_rule_test).filter((test) => test.exp_alerts);
   assert.deepEqual(distinct(tested.map(({ alertname }) => alertname)), alerts);
-  const documented = readRelative("../../../docs/monitoring.md").match(/(?<=^\| `)Muster\w+/gm);
+  const documented = readRelative("../../../docs/guides/monitor.md").match(/(?<=^\| `)Muster\w+/gm);
   assert.deepEqual(distinct(documented), alerts);
 }
 

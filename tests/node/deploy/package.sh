@@ -40,7 +40,7 @@ rm -r "$files"
 # Every file that the unit, the scripts, the man page and the manual refer to is installed.
 for file in usr/lib/systemd/system/muster.service usr/lib/sysusers.d/muster.conf \
   usr/lib/tmpfiles.d/muster.conf usr/share/man/man1/muster.1.gz usr/share/doc/muster/README.md \
-  usr/share/doc/muster/docs/operations.md usr/share/doc/muster/docs/slack-setup.md \
+  usr/share/doc/muster/docs/guides/operate.md usr/share/doc/muster/docs/start/install.md \
   usr/share/doc/muster/copyright; do
   [ -f "$root/$file" ] || fail "it lacks $file"
 done

@@ -186,7 +186,7 @@ async function testKubernetes() {
   fs.rmSync(`${work}/claims`, { recursive: true });
   pods = await startPods([0, 1, 2]);
   fs.renameSync(`${work}/BACKUP`, backup);
-  const manual = fs.readFileSync(deployFile("../../docs/containers.md"), "utf8");
+  const manual = fs.readFileSync(deployFile("../../docs/guides/containers.md"), "utf8");
   const [, restore] = manual.match(/'(muster restore [^']*)'/);
   await succeeds(pods[0].exec(`cd /var/lib/muster; ${restore}`));
   for (const pod of pods) await lists(pod, "Page the vendor");

@@ -146,7 +146,7 @@ TEST(VmRollback, SlacksTimestampRevealsWhatTheClocksHide) {
   expect_valid_run(stale_clock_plan(std::chrono::seconds(26)));
 }
 
-// The limit that docs/consistency.md states. The checker must keep reporting it.
+// The limit that docs/design/consistency.md states. The checker must keep reporting it.
 TEST(VmRollback, ADelayedRequestGivesNoSignal) {
   const simulation::Report report = simulation::run(stale_clock_plan(std::chrono::seconds(14)), {});
   ASSERT_TRUE(report.failure);

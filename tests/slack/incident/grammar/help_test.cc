@@ -58,10 +58,10 @@ TEST(CommandHelp, ShowsOnlyFormsThatWork) {
 }
 
 TEST(CommandHelp, MatchesTheManual) {
-  std::ifstream file(tests::source_dir() + "/docs/commands.md");
+  std::ifstream file(tests::source_dir() + "/docs/reference/commands.md");
   const std::string manual(std::istreambuf_iterator<char>(file), {});
   EXPECT_TRUE(manual.find(command_reference()) != manual.npos)
-      << "Put this into docs/commands.md:\n"
+      << "Put this into docs/reference/commands.md:\n"
       << command_reference();
 }
 
