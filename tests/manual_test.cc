@@ -95,6 +95,10 @@ TEST(Manual, ListsTheCodesOfDoctor) {
       literals.merge(captures(repository_file(path), literal));
     }
   }
+  for (const std::string& path : files_under("slack", ".cc")) {
+    const std::string text = repository_file(path);
+    if (text.find("Findings") != std::string::npos) literals.merge(captures(text, literal));
+  }
   literals.erase("ceph-fuse");  // A type of file system.
   const auto listed = names_in_manual("docs/guides/troubleshoot.md", "## Findings");
   for (const std::string& code : listed) {
