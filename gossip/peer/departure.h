@@ -1,7 +1,7 @@
 // The leaving peer's side of a removal. RemovalRequest is the other side.
 //
-// 1. A remaining peer sends kRequest. From then on leaving() is true: the application stops writing,
-//    and the Replicator ignores pushes and offers, so the local log stops growing.
+// 1. A remaining peer sends kRequest. From then on leaving() is true: the application stops
+//    writing, and the Replicator ignores pushes and offers, so the local log stops growing.
 // 2. When that peer has acknowledged the whole log, including relayed rows, this peer sends kReady.
 // 3. That peer sends kCommit with the signed entry. This peer checks the log again, and stores and
 //    pushes the entry in the same transaction.

@@ -105,9 +105,9 @@ SecureChannel LinkOpener::make_channel(Authorizer::Connection connection) {
   return SecureChannel(std::move(channel), rng_);
 }
 
-// One end of the link was removed, and the other peer has missed the entry. A removed peer would keep
-// accepting writes that nobody receives, and a member would wait for this one for ever. The other peer
-// closes the link when it has read the entry.
+// One end of the link was removed, and the other peer has missed the entry. A removed peer would
+// keep accepting writes that nobody receives, and a member would wait for this one for ever. The
+// other peer closes the link when it has read the entry.
 void LinkOpener::send_removal_notice(Instant now, Link& link) {
   Hello hello = profiles_.hello(repository_.head());
   hello.secrets = {};

@@ -36,7 +36,8 @@ CLI::App* add_external(CLI::App& app, const ExternalCommand& command);
 [[nodiscard]] int exec_external(const ExternalCommand& command,
                                 const std::vector<std::string>& words);
 
-// For the other programs: returns the `muster` that started this one, or else the one installed with it.
+// For the other programs: returns the `muster` that started this one, or else the one that was
+// installed with it.
 [[nodiscard]] crdt::Result<std::string> find_server();
 
 }  // namespace node::cli

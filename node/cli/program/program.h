@@ -1,5 +1,5 @@
-// Parses a command line and runs its command. Shared by `muster`, `muster-bench` and `muster-demo`, so that all
-// have the same help, error messages, completion and exit codes.
+// Parses a command line and runs its command. Shared by `muster`, `muster-bench` and `muster-demo`,
+// so that all have the same help, error messages, completion and exit codes.
 #pragma once
 
 #include <string>
