@@ -6,7 +6,7 @@
 #include "node/admin/apply_plan.h"
 #include "node/admin/audit.h"
 #include "node/admin/config_key.h"
-#include "node/admin/parameters.h"
+#include "node/state/parameters.h"
 #include "slack/json/json_file.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/comma_list.h"

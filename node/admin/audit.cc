@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "node/admin/parameters.h"
 #include "node/audit/query.h"
 #include "node/audit/writer.h"
+#include "node/state/parameters.h"
 
 namespace node {
 

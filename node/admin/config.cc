@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "node/admin/audit.h"
-#include "node/admin/parameters.h"
+#include "node/state/parameters.h"
 #include "slack/json/exact_json.h"
 
 namespace node {

@@ -1,8 +1,8 @@
 #include "node/admin/config_watch.h"
 
 #include "node/admin/config_key.h"
-#include "node/admin/parameters.h"
 #include "node/admin/streams.h"
+#include "node/state/parameters.h"
 #include "slack/json/exact_json.h"
 
 namespace node {

@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "crdt/base/number_in.h"
-#include "node/admin/parameters.h"
 #include "node/admin/streams.h"
 #include "node/feed/event_json.h"
+#include "node/state/parameters.h"
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/history.h"
 
