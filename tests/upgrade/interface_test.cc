@@ -123,6 +123,11 @@ TEST(ReleasedInterface, KeepsEveryCommandAndFlag) {
   expect_kept(released, current,
               {"muster --version", "muster peers remove --force", "muster forget --before",
                "muster bench requests --no-anchors"});
+  if (released_has_only_tasks()) return;
+  for (const char* name :
+       {"muster demo --serve", "muster fake-slack --port", "muster models show"}) {
+    EXPECT_TRUE(released.contains(name)) << "not found in the release: " << name;
+  }
 }
 
 TEST(ReleasedInterface, KeepsEveryRouteStatusKeyAndMetric) {

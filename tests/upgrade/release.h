@@ -5,12 +5,19 @@
 #include <stdexcept>
 #include <string>
 
+#include "tests/support/deployment.h"
+
 namespace tests {
 
 inline std::string released_binary() {
   const char* path = std::getenv("MUSTER_RELEASED_BINARY");
   if (path != nullptr) return path;
   throw std::runtime_error("MUSTER_RELEASED_BINARY is not set; use ./run upgrade-test");
+}
+
+// Release 0.1.0 has only tasks and boards. It stores and forwards other data without using it.
+inline bool released_has_only_tasks() {
+  return checked_output({released_binary(), "--version"}).starts_with("muster 0.1.");
 }
 
 }  // namespace tests

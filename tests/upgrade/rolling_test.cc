@@ -5,12 +5,9 @@
 #include <iostream>
 #include <thread>
 
-#include "node/demo/harness/event_sender.h"
-#include "node/net/host_port.h"
-#include "node/os/clock.h"
 #include "tests/cluster/persona/driver.h"
 #include "tests/cluster/persona/noisy_photo.h"
-#include "tests/upgrade/release.h"
+#include "tests/upgrade/fixture.h"
 #include "tests/upgrade/workload.h"
 
 namespace tests {
@@ -20,51 +17,6 @@ using testing::AllOf;
 using testing::HasSubstr;
 
 constexpr std::chrono::milliseconds kStepInterval{100};
-constexpr int kDrainMs = 500;  // Long enough for commands to reach a draining peer.
-
-struct Upgrade : testing::Test {
-  // Only the current binary accepts the new settings.
-  void start_upgraded(std::size_t peer) {
-    cluster.set_binary(peer, muster_binary());
-    cluster.enable_oauth(peer);
-    cluster.start(peer);
-  }
-
-  // Posts a message and pins it. Only `peer` gets the events.
-  void pin_message(std::size_t peer, const std::string& channel, const std::string& text) {
-    std::vector<slack::fake::OutgoingEvent> events;
-    slack->with([&](auto& api) {
-      const auto now = node::read_clock().wall;
-      api.people().pin(now, channel, "UBOB", api.people().say(now, channel, "UBOB", text));
-      events = api.events().take();
-    });
-    for (const auto& event : events) {
-      std::ignore =
-          cluster.deliver(peer, node::cli::signed_body(event.body, Deployment::kSigningSecret));
-    }
-  }
-
-  node::HttpAnswer call(std::size_t peer, const node::HttpCall& request) const {
-    const auto address = node::parse_host_port(cluster.admin_client(peer).address()).value();
-    return node::HttpClient(address.host, address.port, Process::kPatience).call(request).value();
-  }
-
-  // Whether no webhook waits, and this peer has delivered `count`.
-  bool is_delivered(std::size_t peer, std::size_t count) const {
-    const std::string metrics = cluster.admin_client(peer).call("GET", "/metrics").value().body;
-    const nlohmann::json state =
-        cluster.admin_client(peer).ask("GET", "/api/v1/webhooks").value()["webhooks"][0];
-    return state["waiting"] == 0 && state["last_success_at"].is_string() &&
-           metrics.find("\nmuster_webhooks_delivered_total " + std::to_string(count) + '\n') !=
-               std::string::npos;
-  }
-
-  std::unique_ptr<node::cli::DemoSlack> slack = node::cli::DemoSlack::open().value();
-  Deployment cluster{{.api_url = slack->url(),
-                      .bot_token = node::cli::kDemoToken,
-                      .binary = released_binary(),
-                      .drain_ms = kDrainMs}};
-};
 
 TEST_F(Upgrade, RollingUpgradeUnderTrafficLosesNothing) {
   const auto converged = [&] { return cluster.converged(); };
@@ -215,46 +167,24 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsIncidentsLinksNotesAndPins) {
   for (const std::size_t peer : Deployment::kPeers) EXPECT_THAT(run(peer, "timeline"), is_complete);
 }
 
-// The released peer carries a session, an incident, an alert and webhook receipts from peer 0 to
+// A peer of 0.1.0 carries a session, an incident, an alert and webhook receipts from peer 0 to
 // peer 1. It gives the new roles nothing.
 TEST_F(Upgrade, AReleasedPeerForwardsSessionsAndRefusesTheNewRoles) {
+  if (!released_has_only_tasks()) GTEST_SKIP() << "this release has these roles";
   await_convergence(cluster);
   ASSERT_THAT(cluster.reply(2, "C1", "add from the release"), HasSubstr("#1"));
   await_convergence(cluster);
   ASSERT_TRUE(cluster.stop(0) && cluster.stop(1));
-  // The fake Slack answers any Web API call with status 200, so it can stand for a receiver.
-  const std::string secret = cluster.dir(0) + "/hook-secret";
-  node::replace_file(secret, "whsec_YSBzZWNyZXQgdGhhdCBpcyBvbmx5IGZvciB0ZXN0cyE=").value();
-  const nlohmann::json webhook = {{"name", "all"},
-                                  {"url", slack->url() + "hook"},
-                                  {"secret_file", secret},
-                                  {"events", {"incident.declared"}}};
-  for (const std::size_t peer : {0, 1}) cluster.merge_settings(peer, {{"webhooks", {webhook}}});
+  for (const std::size_t peer : {0, 1}) add_webhook(peer);
   start_upgraded(0);
   await_convergence(cluster, {0, 2});
-  std::map<std::string, std::string> tokens;
-  for (const char* role : {"responder", "alerts"}) {
-    tokens[role] = nlohmann::json::parse(
-        checked_output({muster_binary(), "admins", "grant", role, "--role", role, "--json",
-                        "--config", cluster.config(0)}))["token"];
-  }
-  const auto session = call(0, {"POST",
-                                "/api/v1/session",
-                                {{"X-Muster-CSRF", "1"}},
-                                nlohmann::json{{"token", tokens["responder"]}}.dump()});
-  const std::string set_cookie(session.header("set-cookie"));
-  const node::HttpHeaders browser = {{"Cookie", set_cookie.substr(0, set_cookie.find(';'))},
-                                     {"X-Muster-CSRF", "1"}};
+  const std::map<std::string, std::string> tokens = {{"responder", grant("responder")},
+                                                     {"alerts", grant("alerts")}};
+  const node::HttpHeaders browser = sign_in(tokens.at("responder"));
   ASSERT_EQ(
       call(0, {"POST", "/api/v1/incidents", browser, R"({"title": "From the console"})"}).status,
       201);
-  const node::HttpCall alert{
-      "POST",
-      "/api/v1/alerts/alertmanager",
-      {{"Authorization", "Bearer " + tokens["alerts"]}},
-      R"({"groupKey": "g", "status": "firing", "commonLabels": {"alertname": "DiskFull"},
-          "alerts": [{"status": "firing", "labels": {"alertname": "DiskFull"},
-                      "startsAt": "2026-01-01T00:00:00Z", "fingerprint": "1f"}]})"};
+  const node::HttpCall alert = firing_alert(tokens.at("alerts"));
   ASSERT_EQ(call(0, alert).status, 200);
   ASSERT_TRUE(poll_until([&] { return is_delivered(0, 2); })) << cluster.logs();
   await_convergence(cluster, {0, 2});

@@ -1,0 +1,103 @@
+// A cluster of the released binary, and the steps that several upgrade tests share.
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "node/demo/harness/event_sender.h"
+#include "node/net/host_port.h"
+#include "node/os/clock.h"
+#include "tests/support/deployment.h"
+#include "tests/upgrade/release.h"
+
+namespace tests {
+
+inline constexpr int kDrainMs = 500;  // Long enough for commands to reach a draining peer.
+
+struct Upgrade : testing::Test {
+  // Release 0.1.0 does not accept the OAuth settings.
+  void start_upgraded(std::size_t peer) {
+    cluster.set_binary(peer, muster_binary());
+    cluster.enable_oauth(peer);
+    cluster.start(peer);
+  }
+
+  // Posts a message and pins it. Only `peer` gets the events.
+  void pin_message(std::size_t peer, const std::string& channel, const std::string& text) {
+    std::vector<slack::fake::OutgoingEvent> events;
+    slack->with([&](auto& api) {
+      const auto now = node::read_clock().wall;
+      api.people().pin(now, channel, "UBOB", api.people().say(now, channel, "UBOB", text));
+      events = api.events().take();
+    });
+    for (const auto& event : events) {
+      std::ignore =
+          cluster.deliver(peer, node::cli::signed_body(event.body, Deployment::kSigningSecret));
+    }
+  }
+
+  node::HttpAnswer call(std::size_t peer, const node::HttpCall& request) const {
+    const auto address = node::parse_host_port(cluster.admin_client(peer).address()).value();
+    return node::HttpClient(address.host, address.port, Process::kPatience).call(request).value();
+  }
+
+  // The fake Slack answers any Web API call with status 200, so it can stand for a receiver.
+  void add_webhook(std::size_t peer) {
+    const std::string secret = cluster.dir(peer) + "/hook-secret";
+    node::replace_file(secret, "whsec_YSBzZWNyZXQgdGhhdCBpcyBvbmx5IGZvciB0ZXN0cyE=").value();
+    const nlohmann::json webhook = {{"name", "all"},
+                                    {"url", slack->url() + "hook"},
+                                    {"secret_file", secret},
+                                    {"events", {"incident.declared"}}};
+    cluster.merge_settings(peer, {{"webhooks", {webhook}}});
+  }
+
+  // Returns a new token for the role, which peer 0 grants.
+  std::string grant(const std::string& role) const {
+    return nlohmann::json::parse(
+        checked_output({cluster.binary(0), "admins", "grant", role, "--role", role, "--json",
+                        "--config", cluster.config(0)}))["token"];
+  }
+
+  // Signs in on peer 0, and returns the headers that the browser then sends.
+  node::HttpHeaders sign_in(const std::string& token) const {
+    const auto session = call(0, {"POST",
+                                  "/api/v1/session",
+                                  {{"X-Muster-CSRF", "1"}},
+                                  nlohmann::json{{"token", token}}.dump()});
+    const std::string set_cookie(session.header("set-cookie"));
+    return {{"Cookie", set_cookie.substr(0, set_cookie.find(';'))}, {"X-Muster-CSRF", "1"}};
+  }
+
+  static node::HttpCall firing_alert(const std::string& token) {
+    return {"POST",
+            "/api/v1/alerts/alertmanager",
+            {{"Authorization", "Bearer " + token}},
+            R"({"groupKey": "g", "status": "firing", "commonLabels": {"alertname": "DiskFull"},
+          "alerts": [{"status": "firing", "labels": {"alertname": "DiskFull"},
+                      "startsAt": "2026-01-01T00:00:00Z", "fingerprint": "1f"}]})"};
+  }
+
+  // Whether no webhook waits, and this peer has delivered `count`.
+  bool is_delivered(std::size_t peer, std::size_t count) const {
+    const std::string metrics = cluster.admin_client(peer).call("GET", "/metrics").value().body;
+    const nlohmann::json state =
+        cluster.admin_client(peer).ask("GET", "/api/v1/webhooks").value()["webhooks"][0];
+    return state["waiting"] == 0 && state["last_success_at"].is_string() &&
+           metrics.find("\nmuster_webhooks_delivered_total " + std::to_string(count) + '\n') !=
+               std::string::npos;
+  }
+
+  std::unique_ptr<node::cli::DemoSlack> slack = node::cli::DemoSlack::open().value();
+  Deployment cluster{{.api_url = slack->url(),
+                      .bot_token = node::cli::kDemoToken,
+                      .binary = released_binary(),
+                      .drain_ms = kDrainMs,
+                      .oauth = !released_has_only_tasks()}};
+};
+
+}  // namespace tests

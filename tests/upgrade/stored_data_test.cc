@@ -1,0 +1,71 @@
+// What the release has stored is whole, and keeps working, at every stage of a rolling upgrade.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "tests/cluster/persona/driver.h"
+#include "tests/upgrade/fixture.h"
+
+namespace tests {
+namespace {
+
+TEST_F(Upgrade, KeepsTheIncidentsAlertsPersonasModelsAndSignInsOfTheRelease) {
+  if (released_has_only_tasks()) GTEST_SKIP() << "this release stores none of them";
+  for (const std::size_t peer : Deployment::kPeers) {
+    ASSERT_TRUE(cluster.stop(peer));
+    add_webhook(peer);
+    cluster.start(peer);
+  }
+  await_convergence(cluster);
+  for (const char* text :
+       {"declare Checkout is down sev 1", "add roll back <@U2>", "note seen at noon"}) {
+    ASSERT_THAT(cluster.reply(0, "C1", text), testing::HasSubstr("Undo"));
+  }
+  const node::HttpHeaders browser = sign_in(grant("responder"));
+  const node::HttpCall alert = firing_alert(grant("alerts"));
+  ASSERT_EQ(call(0, alert).status, 200);
+  ASSERT_TRUE(cluster.admin_client(0).ask(
+      "POST", "/apply",
+      nlohmann::json::parse(
+          R"({"models": {"declared": {"events": "incident.declared", "aggregate": "count"}}})")));
+  PersonaDriver personas(cluster, *slack);
+  personas.enroll(0, "UANN");
+  await_convergence(cluster);
+  const std::string timeline = cluster.reply(0, "C1", "timeline");
+  ASSERT_THAT(timeline, testing::HasSubstr("seen at noon"));
+
+  std::size_t incidents = 2;
+  for (const std::size_t peer : Deployment::kPeers) {
+    SCOPED_TRACE("upgraded peer " + std::to_string(peer));
+    ASSERT_TRUE(cluster.stop(peer));
+    start_upgraded(peer);
+    await_convergence(cluster);
+    EXPECT_EQ(cluster.reply(peer, "C1", "timeline"), timeline);
+    // The repeated alert must find its incident, and the sign-in must still open a new one.
+    ASSERT_EQ(call(peer, alert).status, 200);
+    ASSERT_EQ(call(peer, {"POST", "/api/v1/incidents", browser, R"({"title": "Later"})"}).status,
+              201);
+    ++incidents;
+    const auto listed =
+        nlohmann::json::parse(call(peer, {"GET", "/api/v1/incidents", browser}).body);
+    EXPECT_EQ(listed.at("incidents").size(), incidents);
+    EXPECT_THAT(listed.dump(), testing::AllOf(testing::HasSubstr("Checkout is down"),
+                                              testing::HasSubstr("DiskFull")));
+    EXPECT_EQ(checked_output({muster_binary(), "models", "show", "declared", "--csv", "--complete",
+                              "--config", cluster.config(peer)}),
+              "count\r\n" + std::to_string(incidents) + "\r\n");
+    personas.set_status(peer, "UANN", PersonaDriver::kAway);
+    personas.await_away("UANN");
+    personas.set_status(peer, "UANN", "");
+    personas.await_own("UANN");
+    await(cluster, "the webhooks", [&] {
+      const auto hook =
+          cluster.admin_client(peer).ask("GET", "/api/v1/webhooks").value()["webhooks"][0];
+      return hook["waiting"] == 0 && hook["last_success_at"].is_string();
+    });
+  }
+}
+
+}  // namespace
+}  // namespace tests
