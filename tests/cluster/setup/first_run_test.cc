@@ -55,7 +55,7 @@ class FirstRun : public testing::Test {
         home.on_free_ports({"join", "--name", name, "--dir", home.path(name)}, name), token + "\n");
     ASSERT_EQ(joined.code, 0) << joined.output;
     // Without the API URL, the new peer would send the tokens to Slack itself.
-    ASSERT_EQ(home.slack_section(name).value("api_url", ""), home.slack_section().at("api_url"));
+    ASSERT_EQ(home.slack_section(name).at("api_url"), home.slack_section().at("api_url"));
     EXPECT_EQ(home.slack_section(name).at("public_url"), home.slack_section().at("public_url"));
     EXPECT_EQ(home.text(name + "/client-secret"), home.text("a/client-secret"));
     serve({"serve", "--config", home.path(name + "/config.json")});
