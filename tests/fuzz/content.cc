@@ -254,8 +254,8 @@ class Content {
     if (kind == 12) {
       const std::uint8_t state = fuzz::take_octet(bytes);
       return encode(slack::chat::Shown{state, state, state % 2 != 0,
-                                           std::string(take_one(bytes, kNames)),
-                                           std::string(take_word(bytes))});
+                                       std::string(take_one(bytes, kNames)),
+                                       std::string(take_word(bytes))});
     }
     if (kind == 11) {
       return "operator " + crdt::to_hex(gossip::view_of(node::hash_token("ann.1")));
