@@ -147,6 +147,7 @@ add_dependencies(cluster_test muster muster-bench muster-demo)
 muster_plantable(muster)
 if(NOT MUSTER_SANITIZE)
   add_library(power_loss MODULE support/power_loss/power_loss.cc)
+  target_link_libraries(power_loss PRIVATE atomic)  # clang calls it for a small atomic struct.
   add_dependencies(cluster_test power_loss)
 endif()
 muster_entries(cluster_test cluster case "${cluster_properties}")
