@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "simulation/incident/alert_checks.h"
-#include "simulation/run/operators.h"
+#include "simulation/operators/operators.h"
 #include "simulation/run/sign_in_workload.h"
 
 namespace simulation {

@@ -12,7 +12,7 @@
 
 #include "simulation/core/failure.h"
 #include "simulation/incident/reference_facts.h"
-#include "simulation/run/operators.h"
+#include "simulation/operators/operators.h"
 
 namespace simulation {
 

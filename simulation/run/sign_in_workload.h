@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "simulation/core/dice.h"
-#include "simulation/run/operators.h"
+#include "simulation/operators/operators.h"
 
 namespace simulation {
 

@@ -38,7 +38,8 @@ const std::vector<std::string_view> kFolderOrder = {
     "node/bench/load", "node/bench",
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
-    "simulation/check", "simulation/audit", "simulation/incident", "simulation/run",
+    "simulation/check", "simulation/audit", "simulation/incident", "simulation/operators",
+    "simulation/run",
     "simulation/report", "simulation/cli", "simulation/maelstrom",
 };
 // clang-format on

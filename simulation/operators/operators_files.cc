@@ -3,7 +3,7 @@
 #include "crdt/repository/repository.h"
 #include "node/state/export.h"
 #include "node/state/records.h"
-#include "simulation/run/operators.h"
+#include "simulation/operators/operators.h"
 
 namespace simulation {
 namespace {

@@ -1,4 +1,4 @@
-#include "simulation/run/operators.h"
+#include "simulation/operators/operators.h"
 
 #include <algorithm>
 

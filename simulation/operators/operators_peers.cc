@@ -3,7 +3,7 @@
 
 #include "gossip/roster/entry.h"
 #include "simulation/cluster/store_view.h"
-#include "simulation/run/operators.h"
+#include "simulation/operators/operators.h"
 
 namespace simulation {
 

@@ -3,7 +3,7 @@
 
 #include "gossip/roster/join_refusal.h"
 #include "gossip/roster/token.h"
-#include "simulation/run/operators.h"
+#include "simulation/operators/operators.h"
 
 namespace simulation {
 
