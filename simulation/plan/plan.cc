@@ -174,10 +174,10 @@ std::string words_of(const Command& command) {
 }
 
 std::size_t events_of(const Plan& plan) {
-  std::size_t events = plan.commands.size() + plan.orders.size() + plan.faults.size() +
-                       plan.personas.size() + plan.models.size() + plan.alerts.size();
+  std::size_t events = 0;
+  for_each_step_list([&](auto list) { events += (plan.*list).size(); });
   for (const Command& command : plan.commands) events += command.doubles.size();
-  for (const Command& step : plan.incidents) events += 1 + step.doubles.size();
+  for (const Command& step : plan.incidents) events += step.doubles.size();
   return events;
 }
 

@@ -170,6 +170,18 @@ struct Plan {
   bool operator==(const Plan&) const = default;
 };
 
+// Calls `visit` with a pointer to each member of Plan that lists steps. Every step has a time `at`.
+template <class Visit>
+void for_each_step_list(Visit visit) {
+  visit(&Plan::faults);
+  visit(&Plan::orders);
+  visit(&Plan::commands);
+  visit(&Plan::personas);
+  visit(&Plan::incidents);
+  visit(&Plan::models);
+  visit(&Plan::alerts);
+}
+
 [[nodiscard]] Plan draw_plan(const Options& options);
 
 // "a, c"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -18,6 +19,15 @@ constexpr std::uint64_t kDrawsMax = 16;
 constexpr std::uint64_t kEventsDrawn = 240;     // In all draws of one plan, about.
 constexpr std::uint64_t kNextDraw = 1'000'003;  // From seed to seed: not one that people try next.
 
+// The time until which a run must last for this step.
+template <class Step>
+Time end_of_step(const Step& step) {
+  return step.at;
+}
+Time end_of_step(const Fault& fault) {
+  return fault.kind == FaultKind::kBroken ? Time{} : fault.at + fault.lasts;
+}
+
 class Shrinker {
  public:
   Shrinker(const Plan& plan, const Failure& failure, const Try& attempt, std::size_t at_once)
@@ -32,14 +42,11 @@ class Shrinker {
       keep_one_channel();
       thin_named(&Command::channel);
       thin_named(&Command::user);
-      thin([](Plan& plan) -> std::vector<Fault>& { return plan.faults; });
-      thin([](Plan& plan) -> std::vector<Order>& { return plan.orders; });
-      drop_nodes();
-      thin([](Plan& plan) -> std::vector<Command>& { return plan.commands; });
-      thin([](Plan& plan) -> std::vector<PersonaStep>& { return plan.personas; });
-      thin([](Plan& plan) -> std::vector<Command>& { return plan.incidents; });
-      thin([](Plan& plan) -> std::vector<ModelStep>& { return plan.models; });
-      thin([](Plan& plan) -> std::vector<AlertStep>& { return plan.alerts; });
+      for_each_step_list([this](auto list) {
+        thin(list);
+        // Fewer nodes make the remaining, longer lists cheaper to thin.
+        if constexpr (std::is_same_v<decltype(list), decltype(&Plan::orders)>) drop_nodes();
+      });
       simplify();
     } while (size() < before && best_.tries < kTriesMax);
     return std::move(best_);
@@ -84,13 +91,9 @@ class Shrinker {
     Plan plan = best_.plan;
     const Time end = best_.failure.at;
     if (end >= plan.options.length) return;
-    std::erase_if(plan.commands, [&](const Command& command) { return command.at > end; });
-    std::erase_if(plan.faults, [&](const Fault& fault) { return fault.at > end; });
-    std::erase_if(plan.orders, [&](const Order& order) { return order.at > end; });
-    std::erase_if(plan.personas, [&](const PersonaStep& step) { return step.at > end; });
-    std::erase_if(plan.incidents, [&](const Command& step) { return step.at > end; });
-    std::erase_if(plan.models, [&](const ModelStep& step) { return step.at > end; });
-    std::erase_if(plan.alerts, [&](const AlertStep& step) { return step.at > end; });
+    for_each_step_list([&](auto list) {
+      std::erase_if(plan.*list, [&](const auto& step) { return step.at > end; });
+    });
     take(std::move(plan));
     end_sooner();
   }
@@ -147,13 +150,13 @@ class Shrinker {
   static std::size_t smaller(std::size_t count) { return count == 1 ? 0 : (count + 1) / 2; }
 
   // Takes out runs of a list, half of it at first, single ones at last.
-  template <class ListOf>
-  void thin(ListOf list_of) {
-    std::size_t count = (list_of(best_.plan).size() + 1) / 2;
+  template <class Step>
+  void thin(std::vector<Step> Plan::*steps) {
+    std::size_t count = ((best_.plan.*steps).size() + 1) / 2;
     for (; count > 0; count = smaller(count)) {
-      for (std::size_t at = 0; at < list_of(best_.plan).size();) {
+      for (std::size_t at = 0; at < (best_.plan.*steps).size();) {
         Plan plan = best_.plan;
-        auto& list = list_of(plan);
+        auto& list = plan.*steps;
         const auto from = list.begin() + static_cast<std::ptrdiff_t>(at);
         list.erase(from,
                    list.begin() + static_cast<std::ptrdiff_t>(std::min(at + count, list.size())));
@@ -219,13 +222,9 @@ class Shrinker {
   void close_gaps() {
     Plan plan = best_.plan;
     std::set<Time> moments;
-    for (const Command& command : plan.commands) moments.insert(command.at);
-    for (const Fault& fault : plan.faults) moments.insert(fault.at);
-    for (const Order& order : plan.orders) moments.insert(order.at);
-    for (const PersonaStep& step : plan.personas) moments.insert(step.at);
-    for (const Command& step : plan.incidents) moments.insert(step.at);
-    for (const ModelStep& step : plan.models) moments.insert(step.at);
-    for (const AlertStep& step : plan.alerts) moments.insert(step.at);
+    for_each_step_list([&](auto list) {
+      for (const auto& step : plan.*list) moments.insert(step.at);
+    });
     const auto earlier = [&](Time at) {
       Duration out{};
       Time before{};
@@ -236,28 +235,18 @@ class Shrinker {
       }
       return at - out;
     };
-    for (Command& command : plan.commands) command.at = earlier(command.at);
-    for (Fault& fault : plan.faults) fault.at = earlier(fault.at);
-    for (Order& order : plan.orders) order.at = earlier(order.at);
-    for (PersonaStep& step : plan.personas) step.at = earlier(step.at);
-    for (Command& step : plan.incidents) step.at = earlier(step.at);
-    for (ModelStep& step : plan.models) step.at = earlier(step.at);
-    for (AlertStep& step : plan.alerts) step.at = earlier(step.at);
+    for_each_step_list([&](auto list) {
+      for (auto& step : plan.*list) step.at = earlier(step.at);
+    });
     take(std::move(plan));
   }
 
   void end_sooner() {
     Plan plan = best_.plan;
     Time last{};
-    for (const Command& command : plan.commands) last = std::max(last, command.at);
-    for (const Order& order : plan.orders) last = std::max(last, order.at);
-    for (const PersonaStep& step : plan.personas) last = std::max(last, step.at);
-    for (const Command& step : plan.incidents) last = std::max(last, step.at);
-    for (const ModelStep& step : plan.models) last = std::max(last, step.at);
-    for (const AlertStep& step : plan.alerts) last = std::max(last, step.at);
-    for (const Fault& fault : plan.faults) {
-      if (fault.kind != FaultKind::kBroken) last = std::max(last, fault.at + fault.lasts);
-    }
+    for_each_step_list([&](auto list) {
+      for (const auto& step : plan.*list) last = std::max(last, end_of_step(step));
+    });
     plan.options.length = std::min(plan.options.length, last + kAfterLast);
     for (Fault& fault : plan.faults) fault.at = std::min<Time>(fault.at, plan.options.length);
     take(std::move(plan));

@@ -94,15 +94,15 @@ void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
   operators_.ask(cluster_.balance(step.peers[attempt]), alert_question(step, incident), on_answer);
 }
 
-void AlertWorkload::audit(NodeIndex peer, const std::function<void(Duration)>& pass) {
+void AlertWorkload::audit(const HealedCluster& healed) {
   if (plan_.options.alerts == 0) return;
-  pass(kAlertsSettle);
-  sign_ins_.audit(pass);
+  healed.pass(kAlertsSettle);
+  sign_ins_.audit(healed.pass);
   const bool clocks_jump = std::ranges::any_of(plan_.faults, [](const Fault& fault) {
     return fault.kind == FaultKind::kClockStep || fault.kind == FaultKind::kFarClock;
   });
-  auto failure =
-      check_alert_incidents(read_alert_incidents(cluster_.store(peer)), acknowledged_, clocks_jump);
+  auto failure = check_alert_incidents(read_alert_incidents(cluster_.store(healed.peers.front())),
+                                       acknowledged_, clocks_jump);
   if (!failure) return;
   failure->at = scheduler_.now();
   verdict_.fail(*std::move(failure));

@@ -2,7 +2,6 @@
 // responders also sign in and out.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -10,10 +9,11 @@
 #include "simulation/incident/alert_checks.h"
 #include "simulation/operators/operators.h"
 #include "simulation/run/sign_in_workload.h"
+#include "simulation/run/workload.h"
 
 namespace simulation {
 
-class AlertWorkload {
+class AlertWorkload final : public Workload {
  public:
   AlertWorkload(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Verdict& verdict,
                 Operators& operators)
@@ -23,10 +23,8 @@ class AlertWorkload {
         verdict_(verdict),
         operators_(operators) {}
 
-  void schedule();
-
-  // REQUIRES a healed cluster. `pass` runs it for some time.
-  void audit(NodeIndex peer, const std::function<void(Duration)>& pass);
+  void schedule() override;
+  void audit(const HealedCluster& healed) override;
 
  private:
   void configure(NodeIndex peer);

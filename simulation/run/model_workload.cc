@@ -172,14 +172,13 @@ std::string ModelWorkload::compare(const std::vector<NodeIndex>& peers,
   return {};
 }
 
-void ModelWorkload::audit(const std::vector<NodeIndex>& peers,
-                          const std::function<void(Duration)>& pass) {
+void ModelWorkload::audit(const HealedCluster& healed) {
   if (plan_.options.models == 0) return;
   const Time until = scheduler_.now() + kModelsLiveMax;
-  for (std::string why = compare(peers, pass); !why.empty() && !verdict_.failure();
-       why = compare(peers, pass)) {
+  for (std::string why = compare(healed.peers, healed.pass); !why.empty() && !verdict_.failure();
+       why = compare(healed.peers, healed.pass)) {
     if (scheduler_.now() > until) return fail("liveness", "after healing every model is live", why);
-    pass(kModelRetryPause);
+    healed.pass(kModelRetryPause);
   }
 }
 

@@ -13,10 +13,11 @@
 #include "simulation/core/failure.h"
 #include "simulation/incident/reference_facts.h"
 #include "simulation/operators/operators.h"
+#include "simulation/run/workload.h"
 
 namespace simulation {
 
-class ModelWorkload {
+class ModelWorkload final : public Workload {
  public:
   ModelWorkload(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Coverage& coverage,
                 Verdict& verdict, Operators& operators)
@@ -27,11 +28,11 @@ class ModelWorkload {
         verdict_(verdict),
         operators_(operators) {}
 
-  void schedule();
-
-  // Requires that the healed `peers` soon give the same live result for every model, and that it
-  // equals the fold. `pass` runs the cluster for some time.
-  void audit(const std::vector<NodeIndex>& peers, const std::function<void(Duration)>& pass);
+  void schedule() override;
+  // Requires that the peers soon give the same live result for every model, and that it equals the
+  // fold.
+  void audit(const HealedCluster& healed) override;
+  void audit_after_expiry(const HealedCluster& healed) override { audit(healed); }
 
  private:
   // Differs after any change to a peer's replicated data, and after a restart.

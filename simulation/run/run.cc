@@ -15,17 +15,13 @@
 #include "simulation/cluster/checked_signatures.h"
 #include "simulation/cluster/nemesis.h"
 #include "simulation/cluster/shared_secrets.h"
-#include "simulation/incident/audit.h"
-#include "simulation/incident/webhook_checks.h"
 #include "simulation/operators/operators.h"
-#include "simulation/run/alert_workload.h"
 #include "simulation/run/bounds.h"
 #include "simulation/run/diagram_watch.h"
 #include "simulation/run/equipment.h"
 #include "simulation/run/liars.h"
-#include "simulation/run/model_workload.h"
-#include "simulation/run/persona_audit.h"
 #include "simulation/run/traffic.h"
+#include "simulation/run/workload.h"
 
 namespace simulation {
 namespace {
@@ -47,14 +43,9 @@ class Runner {
         cursors_(plan.options.seed, cluster_, archive_, nemesis_),
         beliefs_(cluster_, [this](Duration time) { return pass(time), good(); }),
         liars_(plan, scheduler_, coverage_, verdict_),
-        personas_(plan, cluster_, scheduler_, coverage_),
-        persona_audit_(personas_, cluster_, scheduler_, verdict_,
-                       [this](Duration time) { pass(time); }),
-        incidents_(
-            plan, cluster_, scheduler_, [this] { return calm(); },
-            [this](const auto& request, auto second) { oracle_.sent(request, second); }),
-        models_(plan, cluster_, scheduler_, coverage_, verdict_, operators_),
-        alerts_(plan, cluster_, scheduler_, verdict_, operators_),
+        workloads_(
+            make_workloads({plan, cluster_, scheduler_, coverage_, verdict_, operators_, oracle_,
+                            [this] { return calm(); }, [this](Duration time) { pass(time); }})),
         looks_(plan.options.seed, "looks") {
     for (NodeIndex node = 0; node < cluster_.size(); ++node) {
       archive_.add_node(cluster_.disk(node));
@@ -78,10 +69,7 @@ class Runner {
     traffic_.schedule();
     nemesis_.schedule(plan_.faults);
     operators_.schedule();
-    personas_.schedule();
-    incidents_.schedule();
-    models_.schedule();
-    alerts_.schedule();
+    for (const auto& workload : workloads_) workload->schedule();
     if (plan_.options.members > 0) gatekeeper_.schedule();
     for (Time at = kCheckEvery; at < plan_.options.length; at += kCheckEvery) {
       scheduler_.at(at, [this] { look(looks_.below(cluster_.size())); });
@@ -95,18 +83,14 @@ class Runner {
     if (good()) converge();
     for (const NodeIndex node : operators_.forced_out()) on_loss(node);
     if (good()) check_removed();
-    if (good()) alerts_.audit(core().front(), [this](Duration time) { pass(time); });
-    if (good()) check_models();
-    if (good()) persona_audit_.run();
-    if (good()) check_incidents();
-    if (good()) check_webhooks();
+    audit_workloads(&Workload::audit);
     if (good()) show_boards();
     if (good()) converge();
     if (good()) be_quiet();
     if (good()) check_beliefs();
     if (good() && plan_.options.members > 0) inspect();
     if (good()) rest_from_moves();
-    if (good()) check_models();  // More events have expired by now.
+    audit_workloads(&Workload::audit_after_expiry);
     if (good()) check_cursors();
     if (good()) converge();  // Slack may have answered a node just now, which is then on its way.
     if (good()) check_all();
@@ -206,27 +190,18 @@ class Runner {
     converged_after_ = std::max(converged_after_, scheduler_.now() - begin);
   }
 
-  void check_incidents() {
-    const auto wait = [this](Duration time) { pass(time); };
-    const auto failure = audit_incidents(incidents_, core(), wait, coverage_);
-    if (failure) fail(failure->kind, failure->property, failure->detail);
+  void audit_workloads(void (Workload::*audit)(const HealedCluster&)) {
+    for (const auto& workload : workloads_) {
+      if (!good()) return;
+      const bool whole = nothing_lost() && operators_.forced_out().empty();
+      (*workload.*audit)({core(), [this](Duration time) { pass(time); }, whole});
+    }
   }
 
   void check_audit_log() {
     const auto wrong =
         operators_.audit_ledger().check(cluster_, core(), nemesis_.hidden_rollbacks() == 0);
     if (wrong) fail("safety", "every audited change has one entry on every peer", *wrong);
-  }
-
-  void check_models() {
-    models_.audit(core(), [this](Duration time) { pass(time); });
-  }
-
-  void check_webhooks() {
-    const auto wait = [this](Duration time) { pass(time); };
-    const bool whole = nothing_lost() && operators_.forced_out().empty();
-    const auto failure = audit_webhooks(plan_, cluster_, core().front(), whole, wait);
-    if (failure) fail(failure->kind, failure->property, failure->detail);
   }
 
   // Every channel soon shows what its document says, in one message.
@@ -333,7 +308,7 @@ class Runner {
   void look(NodeIndex node) {
     if (nemesis_.damaged().contains(node)) return;
     oracle_.check_store(scheduler_.now(), node, view_of(cluster_.store(node)), cluster_.replicas());
-    persona_audit_.check_disk(node);
+    for (const auto& workload : workloads_) workload->check_peer(node);
     vouch(cursors_.lacking(node, looks_.below(cluster_.size())));
   }
 
@@ -369,8 +344,7 @@ class Runner {
     }
     const StoreView view = readable(node, view_of);
     oracle_.lost(view, others);
-    incidents_.lost(view, others);
-    personas_.lost(node, others);
+    for (const auto& workload : workloads_) workload->lost(node, view, others);
   }
 
   void check_all() {
@@ -479,11 +453,7 @@ class Runner {
   CursorWatch cursors_;
   Beliefs beliefs_;
   Liars liars_;
-  PersonaWorkload personas_;
-  PersonaAudit persona_audit_;
-  IncidentWorkload incidents_;
-  ModelWorkload models_;
-  AlertWorkload alerts_;
+  std::vector<std::unique_ptr<Workload>> workloads_;
   Dice looks_;
   std::optional<DiagramWatch> watch_;
   Duration converged_after_{};

@@ -67,7 +67,7 @@ class ModelChecks : public testing::Test {
   }
 
   std::string audit() {
-    workload.audit({0, 1}, [this](Duration time) { pass(time); });
+    workload.audit({{0, 1}, [this](Duration time) { pass(time); }});
     return verdict.failure().value_or(Failure{}).property;
   }
 

@@ -1,0 +1,89 @@
+#include "simulation/run/workload.h"
+
+#include <optional>
+#include <utility>
+
+#include "simulation/incident/audit.h"
+#include "simulation/incident/webhook_checks.h"
+#include "simulation/run/alert_workload.h"
+#include "simulation/run/model_workload.h"
+#include "simulation/run/persona_audit.h"
+
+namespace simulation {
+namespace {
+
+void report_now(const WorkloadContext& context, std::optional<Failure> failure) {
+  if (!failure) return;
+  failure->at = context.scheduler.now();
+  context.verdict.fail(*std::move(failure));
+}
+
+class AuditedPersonas final : public Workload {
+ public:
+  explicit AuditedPersonas(const WorkloadContext& context)
+      : traffic_(context.plan, context.cluster, context.scheduler, context.coverage),
+        audit_(traffic_, context.cluster, context.scheduler, context.verdict, context.pass) {}
+
+  void schedule() override { traffic_.schedule(); }
+  void lost(NodeIndex node, const StoreView&, const std::vector<Outline>& others) override {
+    traffic_.lost(node, others);
+  }
+  void check_peer(NodeIndex node) override { audit_.check_disk(node); }
+  void audit(const HealedCluster&) override { audit_.run(); }
+
+ private:
+  PersonaWorkload traffic_;
+  PersonaAudit audit_;
+};
+
+class AuditedIncidents final : public Workload {
+ public:
+  explicit AuditedIncidents(const WorkloadContext& context)
+      : context_(context),
+        traffic_(
+            context.plan, context.cluster, context.scheduler, context.calm,
+            [this](const auto& request, auto second) { context_.oracle.sent(request, second); }) {}
+
+  void schedule() override { traffic_.schedule(); }
+  void lost(NodeIndex, const StoreView& view, const std::vector<Outline>& others) override {
+    traffic_.lost(view, others);
+  }
+  void audit(const HealedCluster& healed) override {
+    report_now(context_, audit_incidents(traffic_, healed.peers, healed.pass, context_.coverage));
+  }
+
+ private:
+  WorkloadContext context_;
+  IncidentWorkload traffic_;
+};
+
+// The other workloads produce the events.
+class AuditedWebhooks final : public Workload {
+ public:
+  explicit AuditedWebhooks(WorkloadContext context) : context_(std::move(context)) {}
+
+  void audit(const HealedCluster& healed) override {
+    report_now(context_, audit_webhooks(context_.plan, context_.cluster, healed.peers.front(),
+                                        healed.nothing_lost, healed.pass));
+  }
+
+ private:
+  WorkloadContext context_;
+};
+
+}  // namespace
+
+std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& context) {
+  std::vector<std::unique_ptr<Workload>> all;
+  all.push_back(std::make_unique<AlertWorkload>(context.plan, context.cluster, context.scheduler,
+                                                context.verdict, context.operators));
+  all.push_back(std::make_unique<ModelWorkload>(context.plan, context.cluster, context.scheduler,
+                                                context.coverage, context.verdict,
+                                                context.operators));
+  all.push_back(std::make_unique<AuditedPersonas>(context));
+  all.push_back(std::make_unique<AuditedIncidents>(context));
+  all.push_back(std::make_unique<AuditedWebhooks>(context));
+  return all;
+}
+
+}  // namespace simulation

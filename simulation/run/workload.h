@@ -1,0 +1,58 @@
+// A feature's traffic and its checks in a simulation run. To add one, implement Workload, list it in
+// make_workloads(), and add its steps to Plan and for_each_step_list().
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+#include "simulation/check/oracle.h"
+#include "simulation/cluster/cluster.h"
+#include "simulation/cluster/store_view.h"
+#include "simulation/core/failure.h"
+#include "simulation/operators/operators.h"
+
+namespace simulation {
+
+// The cluster after all faults have ended and its peers have converged.
+struct HealedCluster {
+  std::vector<NodeIndex> peers;        // Those that must agree. Never empty.
+  std::function<void(Duration)> pass;  // Runs the cluster for some time.
+  bool nothing_lost = true;            // No disk was lost, and no peer was removed by force.
+};
+
+// Every method does nothing if the plan does not enable the workload. Failures go to the Verdict.
+class Workload {
+ public:
+  virtual ~Workload() = default;
+
+  // Schedules the plan's steps.
+  virtual void schedule() {}
+  // The store of `node` is about to be lost. `others` are the stores that remain.
+  virtual void lost(NodeIndex /*node*/, const StoreView& /*view*/,
+                    const std::vector<Outline>& /*others*/) {}
+  // Checks what must hold on one peer at any time.
+  virtual void check_peer(NodeIndex /*node*/) {}
+  // Checks the healed cluster.
+  virtual void audit(const HealedCluster& healed) = 0;
+  // Checks it again at the end of the run, when more data has expired.
+  virtual void audit_after_expiry(const HealedCluster& /*healed*/) {}
+};
+
+// The parts of a run that workloads use. All of them outlive the workloads.
+struct WorkloadContext {
+  const Plan& plan;
+  Cluster& cluster;
+  Scheduler& scheduler;
+  Coverage& coverage;
+  Verdict& verdict;
+  Operators& operators;
+  Oracle& oracle;
+  std::function<bool()> calm;          // Whether no fault is active or recent.
+  std::function<void(Duration)> pass;  // Runs the cluster for some time.
+};
+
+// Returns all workloads, in the order of their audits.
+[[nodiscard]] std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& context);
+
+}  // namespace simulation
