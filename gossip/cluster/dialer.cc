@@ -25,7 +25,7 @@ void Dialer::on_address_changed(Instant now, const RemotePeer& peer) {
   State& state = states_.at(peer.key());
   state.dialling = false;  // The result of a dial to the old address no longer matters.
   if (!state.initiates || !peer.neighbor || peer.link != nullptr) return;
-  state.backoff = {};
+  state.backoff.reset();
   state.dial_at = now;
 }
 
@@ -35,7 +35,7 @@ void Dialer::on_neighbors_changed(Instant now, const std::vector<PublicKey>& add
   for (const PublicKey& key : added) {
     State& state = states_.at(key);
     if (peers_.find(key)->link != nullptr || state.dialling) continue;
-    state.backoff = {};
+    state.backoff.reset();
     state.dial_at = state.initiates ? now : now + PeerLimits::kFirstKnockAfter;
     // If it failed together with all its old neighbors, no other peer would notice.
     state.newly_lost = true;
@@ -58,7 +58,7 @@ void Dialer::on_closed(Instant now, const Link& link, const RemotePeer* lost) {
     State& state = states_.at(key);
     if (!link.address.empty() && peer.config.address == link.address) state.dialling = false;
     if (!peer.neighbor || peer.link != nullptr || state.dialling || state.dial_at) continue;
-    if (was_stable) state.backoff = self_.config.redial_min;
+    if (was_stable) state.backoff.emplace(self_.config.redial_min, self_.config.redial_max);
     schedule(now, state);
     back_off(state);
   }
@@ -150,12 +150,14 @@ void Dialer::dial(const RemotePeer& peer) {
 
 // The jitter keeps nodes that lost a peer at the same time from dialling it at the same time.
 void Dialer::schedule(Instant now, State& state) {
-  const std::chrono::milliseconds pause = state.initiates ? state.backoff : PeerLimits::kKnockEvery;
+  const auto backoff = state.backoff ? state.backoff->delay() : std::chrono::milliseconds(0);
+  const std::chrono::milliseconds pause = state.initiates ? backoff : PeerLimits::kKnockEvery;
   state.dial_at = now + pause - std::chrono::milliseconds(rng_.below(pause.count() / 4 + 1));
 }
 
 void Dialer::back_off(State& state) const {
-  state.backoff = std::clamp(2 * state.backoff, self_.config.redial_min, self_.config.redial_max);
+  if (state.backoff) return state.backoff->increase();
+  state.backoff.emplace(self_.config.redial_min, self_.config.redial_max);
 }
 
 // Logs each reason once. A new reason must occur twice in a row, because two reasons may alternate.

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "crdt/base/backoff.h"
 #include "crdt/base/instant.h"
 #include "crdt/base/rng.h"
 #include "gossip/cluster/peer_table.h"
@@ -61,7 +62,8 @@ class Dialer {
     bool initiates = false;  // This node has the smaller key.
     bool dialling = false;
     std::optional<crdt::Instant> dial_at;  // Set only for neighbors without a link.
-    std::chrono::milliseconds backoff{0};
+    // Absent while the next dial needs no pause.
+    std::optional<crdt::Backoff<std::chrono::milliseconds>> backoff;
     std::string error;
     std::string unconfirmed_error;  // A different error that has occurred once.
     bool newly_lost = false;        // No dial has failed since the peer began to need a link.

@@ -18,18 +18,19 @@ bool SeedSchedule::round_due(crdt::Instant now, std::set<PublicKey> unreachable,
     return false;
   }
   if (restart) {
-    pause_ = kPauseMin;
+    pause_.reset();
     keep_earliest(round_at_, after_pause(now, rng));
   }
   if (!round_at_ || now < *round_at_) return false;
-  pause_ = std::min(2 * pause_, kPauseMax);
+  pause_.increase();
   round_at_ = after_pause(now, rng);
   return true;
 }
 
 crdt::Instant SeedSchedule::after_pause(crdt::Instant now, crdt::Rng& rng) const {
-  const std::uint64_t jitter_ms = rng.below(static_cast<std::uint64_t>(pause_.count()) / 2 + 1);
-  return now + pause_ - std::chrono::milliseconds(jitter_ms);
+  const std::uint64_t jitter_ms =
+      rng.below(static_cast<std::uint64_t>(pause_.delay().count()) / 2 + 1);
+  return now + pause_.delay() - std::chrono::milliseconds(jitter_ms);
 }
 
 }  // namespace gossip

@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 
+#include "crdt/base/backoff.h"
 #include "crdt/base/instant.h"
 #include "crdt/base/rng.h"
 #include "gossip/crypto/noise_keys.h"
@@ -33,7 +34,7 @@ class SeedSchedule {
 
   std::set<PublicKey> unreachable_;
   std::optional<crdt::Instant> round_at_;  // Absent while all members are reachable.
-  std::chrono::milliseconds pause_ = kPauseMin;
+  crdt::Backoff<std::chrono::milliseconds> pause_{kPauseMin, kPauseMax};
   bool restart_ = false;
 };
 

@@ -119,12 +119,11 @@ void RosterSync::update_own_entry(crdt::Instant now, bool activate) {
   if (activate) next.state = RosterState::kActive;
   if (moved) {
     next.address = config.address;
-    if (address_pause_ > kAddressPauseMin) {
+    if (address_pause_.delay() > kAddressPauseMin) {
       output_.warn("reset this peer's address in the roster to " + config.address + " from " +
                    own->member.address + "; check whether a copy of this peer is running there");
     }
-    correct_address_at_ = now + address_pause_;
-    address_pause_ = std::min(2 * address_pause_, kAddressPauseMax);
+    correct_address_at_ = now + address_pause_.next();
   }
   const RosterEntry entry = sign_as_self(config.cluster, next, config.identity);
   if (const auto published = publish(to_record(config.cluster, entry)); !published) {

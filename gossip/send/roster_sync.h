@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "crdt/base/backoff.h"
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
 #include "crdt/repository/repository.h"
@@ -70,7 +71,7 @@ class RosterSync {
   Output& output_;
   Roster roster_;
   crdt::Instant correct_address_at_{};
-  std::chrono::seconds address_pause_ = kAddressPauseMin;
+  crdt::Backoff<std::chrono::seconds> address_pause_{kAddressPauseMin, kAddressPauseMax};
 };
 
 }  // namespace gossip

@@ -162,7 +162,7 @@ void Membership::begin(Instant now) {
   silent_until_ = now + limits().longest;
   // Not all members at once.
   probe_at_ = now + milliseconds(rng_.below(static_cast<std::uint64_t>(period_.count())));
-  view_at_ = now + view_every_;
+  view_at_ = now + view_every_.delay();
   tell(now, own_news());
 }
 

@@ -29,6 +29,7 @@
 #include <set>
 #include <vector>
 
+#include "crdt/base/backoff.h"
 #include "crdt/base/instant.h"
 #include "crdt/base/rng.h"
 #include "gossip/protocol/member.h"
@@ -224,7 +225,7 @@ class Membership {
   crdt::Instant probe_at_{};
   std::optional<crdt::Instant> round_at_;
   std::optional<crdt::Instant> silent_until_;  // Who was never heard of by then is dead.
-  std::chrono::seconds view_every_ = kViewAfterMin;
+  crdt::Backoff<std::chrono::seconds> view_every_{kViewAfterMin, kViewAfterMax};
   crdt::Instant view_at_{};
   MembershipOutput output_;
 };

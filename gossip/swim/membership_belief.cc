@@ -51,8 +51,8 @@ void Membership::set(Instant now, MemberId id, Member& member, std::uint64_t inc
   }
   member.incarnation = incarnation;
   if (incarnation <= kJumpMax) leapt_.erase(id);
-  view_every_ = kViewAfterMin;
-  view_at_ = now + view_every_;
+  view_every_.reset();
+  view_at_ = now + view_every_.delay();
 }
 
 // Evidence found here.
@@ -236,8 +236,7 @@ void Membership::compare_views(Instant now, MemberId from, const Swim& message) 
     if (member.incarnation > 0) all.news.push_back(news_of(id, member));
   }
   send(from, std::move(all));
-  view_at_ = now + view_every_;
-  view_every_ = std::min(2 * view_every_, kViewAfterMax);
+  view_at_ = now + view_every_.next();
 }
 
 void Membership::answer_view(MemberId from, const Swim& message) {

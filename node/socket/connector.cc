@@ -15,7 +15,7 @@ SocketConnector::SocketConnector(boost::asio::io_context& io, const SocketOption
       options_(options),
       callbacks_(std::move(callbacks)),
       rng_(seed_from_system()),
-      backoff_(options.tick) {}
+      backoff_(options.tick, options.backoff_max) {}
 
 crdt::Result<std::unique_ptr<SocketConnector>> SocketConnector::open(boost::asio::io_context& io,
                                                                      const SocketOptions& options,
@@ -66,7 +66,7 @@ void SocketConnector::tick() {
       fail(SocketState::kUnreachable, "Slack did not say hello in time");
     }
     // A connection that fails sooner must not reset the backoff.
-    if (connection.stage == Stage::kLive && age > options_.hello_timeout) backoff_ = options_.tick;
+    if (connection.stage == Stage::kLive && age > options_.hello_timeout) backoff_.reset();
   }
   connect_if_due();
 }
@@ -177,10 +177,10 @@ void SocketConnector::on_closed(ConnectionId id, const std::string& reason) {
 }
 
 void SocketConnector::fail(SocketState state, const std::string& why, Uptime wait_min) {
-  const Uptime wait = state == SocketState::kUnreachable ? backoff_ : options_.refusal_wait;
+  const Uptime wait = state == SocketState::kUnreachable ? backoff_.delay() : options_.refusal_wait;
   const Uptime jitter(rng_.below(static_cast<std::uint64_t>(wait.count()) / 2 + 1));
   next_attempt_ = std::max(next_attempt_, time_since_boot() + std::max(wait - jitter, wait_min));
-  backoff_ = std::min(2 * backoff_, options_.backoff_max);
+  backoff_.increase();
   failure_ = state;
   if (std::exchange(logged_failure_, why) == why) return;
   callbacks_.log(Level::kWarning, "Socket Mode: " + why + "; retrying");

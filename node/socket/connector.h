@@ -15,6 +15,7 @@
 #include <optional>
 #include <string>
 
+#include "crdt/base/backoff.h"
 #include "crdt/base/rng.h"
 #include "node/net/slack_client.h"
 #include "node/socket/state.h"
@@ -109,7 +110,7 @@ class SocketConnector {
   bool stopped_ = false;
   std::function<void()> on_stopped_;
   Uptime next_attempt_{0};
-  Uptime backoff_;
+  crdt::Backoff<Uptime> backoff_;
   SocketState failure_ = SocketState::kConnecting;  // The state to report while not connected.
   std::string logged_failure_;
   std::optional<Uptime> slack_time_at_boot_;  // Since the Unix epoch.

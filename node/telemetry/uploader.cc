@@ -52,7 +52,7 @@ void SpoolUploader::release_segment() {
   if (const auto removed = spool_.remove_oldest(); !removed) return retry(removed.error().message);
   if (!error_.empty()) log_.write(Level::kInfo, "the export of " + spool_.name() + " has resumed");
   error_.clear();
-  backoff_ = kPollInterval;
+  backoff_.reset();
   resume_after({});
 }
 
@@ -61,8 +61,7 @@ void SpoolUploader::retry(const std::string& reason) {
   const std::string previous = std::exchange(
       error_, "cannot export " + spool_.name() + " to bucket " + config_.bucket + ": " + reason);
   if (error_ != previous) log_.write(Level::kWarning, error_);
-  resume_after(backoff_);
-  backoff_ = std::min({backoff_ * 2, kBackoffMax, config_.interval});
+  resume_after(backoff_.next());
 }
 
 }  // namespace node

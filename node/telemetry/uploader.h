@@ -5,10 +5,12 @@
 // exponential backoff. The loop must not run after the uploader is destroyed.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <string>
 
+#include "crdt/base/backoff.h"
 #include "node/net/tcp.h"
 #include "node/os/log.h"
 #include "node/s3/client.h"
@@ -43,7 +45,8 @@ class SpoolUploader {
   Log& log_;
   Timer timer_;
   crdt::Instant close_at_;
-  std::chrono::seconds backoff_ = kPollInterval;
+  crdt::Backoff<std::chrono::seconds> backoff_{kPollInterval,
+                                               std::min(kBackoffMax, config_.interval)};
   std::uint64_t uploads_ = 0;
   std::uint64_t failures_ = 0;
   std::string error_;

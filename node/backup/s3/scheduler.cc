@@ -101,11 +101,10 @@ void BackupScheduler::finish(const BackupOutcome& outcome) {
             (outcome.deleted > 0 ? "; deleted " + plural(outcome.deleted, "expired backup") : ""));
   }
   if (outcome.error.empty()) {
-    backoff_ = kBackoffMin;
+    backoff_.reset();
     return run_after(time_until_due());
   }
-  const std::chrono::seconds delay = std::min(backoff_, job_.s3.backup.interval);
-  backoff_ = std::min(backoff_ * 2, kBackoffMax);
+  const std::chrono::seconds delay = std::min(backoff_.next(), job_.s3.backup.interval);
   log_.write(Level::kWarning, "the scheduled backup failed: " + outcome.error + "; retrying in " +
                                   std::to_string(delay.count()) + " s");
   run_after(delay);

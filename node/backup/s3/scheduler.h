@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 
+#include "crdt/base/backoff.h"
 #include "node/backup/s3/job.h"
 #include "node/core/event.h"
 #include "node/net/tcp.h"
@@ -56,7 +57,7 @@ class BackupScheduler {
   boost::asio::posix::basic_stream_descriptor<TcpExecutor> pipe_;
   std::optional<ChildProcess> process_;
   std::string output_;
-  std::chrono::seconds backoff_ = kBackoffMin;
+  crdt::Backoff<std::chrono::seconds> backoff_{kBackoffMin, kBackoffMax};
   BackupStatus status_;
 };
 
