@@ -133,17 +133,17 @@ LeafGroups::Map::iterator LeafGroups::load(std::string_view name) const {
   const auto found = loaded_.find(name);
   if (found != loaded_.end() || fully_loaded() || !entities_.contains(name)) return found;
   Group leaves = source_->read_group(name);
-  if (std::ranges::none_of(leaves, is_core)) throw UnreadableRow();
+  if (std::ranges::none_of(leaves, is_core)) throw UnreadableRow(source_->document_key());
   std::sort(leaves.begin(), leaves.end(), in_group_order);
   const auto group = loaded_.emplace(name, std::move(leaves)).first;
-  if (!add_to_index(group)) throw UnreadableRow();
+  if (!add_to_index(group)) throw UnreadableRow(source_->document_key());
   return group;
 }
 
 void LeafGroups::load_starting_with(std::string_view prefix) const {
   if (fully_loaded()) return;
   for (const std::string_view name : entities_.starting_with(prefix)) load(name);
-  if (prefix.empty() && !fully_loaded()) throw UnreadableRow();
+  if (prefix.empty() && !fully_loaded()) throw UnreadableRow(source_->document_key());
 }
 
 bool LeafGroups::add_to_index(Map::iterator group) const {

@@ -159,7 +159,7 @@ void MarkSet::load() const {
     index.insert(mark.dot, mark.request.high);
     hash_sum += hash_of(mark);
   }
-  if (hash_sum != hash_sum_) throw UnreadableRow();
+  if (hash_sum != hash_sum_) throw UnreadableRow(source_->document_key());
   loaded_ = Marks(marks.begin(), marks.end());
   index_ = std::move(index);
   unloaded_ = std::vector<std::uint32_t>();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <stdexcept>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -14,14 +15,17 @@ namespace crdt {
 // an incomplete document, so the catcher must discard the transaction and the Repository.
 class UnreadableRow : public std::runtime_error {
  public:
-  UnreadableRow() : std::runtime_error("a row of a cached document is missing or corrupt") {}
+  explicit UnreadableRow(std::string_view document_key)
+      : std::runtime_error("a row of the cached document " + std::string(document_key) +
+                           " is missing or corrupt") {}
 };
 
-// Both methods throw UnreadableRow.
+// The reading methods throw UnreadableRow.
 class RowSource {
  public:
   virtual ~RowSource() = default;
 
+  [[nodiscard]] virtual std::string_view document_key() const = 0;
   // Returns the leaves of a group, in any order.
   [[nodiscard]] virtual std::vector<Leaf> read_group(std::string_view name) = 0;
   // Returns all packed marks, in any order.

@@ -25,4 +25,10 @@ void Refusals::record_violation(const PeerConfig& peer, const std::string& reaso
   record(peer.name + " violated the protocol: " + reason);
 }
 
+std::uint64_t Refusals::violations() const {
+  std::uint64_t sum = 0;
+  for (const auto& [peer, count] : violations_) sum += count;
+  return sum;
+}
+
 }  // namespace gossip

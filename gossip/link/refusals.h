@@ -30,6 +30,7 @@ class Refusals {
   [[nodiscard]] std::uint64_t violations(const PublicKey& peer) const {
     return violations_.get(peer);
   }
+  [[nodiscard]] std::uint64_t violations() const;
 
  private:
   Output& output_;

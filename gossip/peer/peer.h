@@ -142,6 +142,8 @@ class Peer : public PeerLimits {
   // How often input from other nodes was refused, and the latest reasons.
   [[nodiscard]] std::uint64_t roster_refusals() const;
   [[nodiscard]] const std::deque<std::string>& last_refusals() const;
+  // The protocol violations of all other peers.
+  [[nodiscard]] std::uint64_t violations() const;
   // The results of anti-entropy checks.
   [[nodiscard]] const Comparer& comparer() const;
   // Bytes sent for set reconciliation and anti-entropy checks, without the names that checks found.

@@ -204,7 +204,8 @@ std::optional<Effects> Driver::step_all(const crdt::Now& now, crdt::Transaction&
   try {
     for (const Event& event : batch) effects.append(step(now, txn, event));
     effects.append(replica_->step(now, txn, BatchEnd{}));
-  } catch (const crdt::UnreadableRow&) {
+  } catch (const crdt::UnreadableRow& error) {
+    notify(Level::kError, std::string(error.what()) + "; reloading from the store");
     return std::nullopt;
   }
   return effects;
@@ -213,7 +214,6 @@ std::optional<Effects> Driver::step_all(const crdt::Now& now, crdt::Transaction&
 // The next Replica has an empty cache, so it reads the whole document and starts its repair.
 void Driver::abandon_batch(const crdt::Now& now) {
   store_.abort();
-  notify(Level::kError, std::string(crdt::UnreadableRow().what()) + "; reloading from the store");
   if (read_only()) return disbelieve(now);
   answer_read_only(now);
   resume_writes(now);

@@ -82,7 +82,9 @@ crdt::Result<std::string> read_first_line(const std::string& path) {
 }
 
 crdt::Result<std::string> read_text_input(const std::string& path) {
-  const auto file = open_to_read(path);
+  const auto file =
+      path == "-" ? NamedFile{kStandardInput, std::make_unique<std::istream>(std::cin.rdbuf())}
+                  : open_in_place(path);
   if (!file) return file.error();
   std::string text(kTextFileBytesMax + 1, 0);
   text.resize(static_cast<std::size_t>(file->in->read(text.data(), std::ssize(text)).gcount()));

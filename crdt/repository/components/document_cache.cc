@@ -24,13 +24,13 @@ constexpr std::uint64_t kAdmitOneIn = 8;
 
 std::vector<Leaf> DocumentCache::Slot::read_group(std::string_view name) {
   Result<std::vector<Leaf>> leaves = read_document_group(*cache.txn_, key, name);
-  if (!leaves) throw UnreadableRow();
+  if (!leaves) throw UnreadableRow(key);
   return *std::move(leaves);
 }
 
 std::vector<HandledMark> DocumentCache::Slot::read_marks() {
   Result<std::vector<HandledMark>> marks = read_document_marks(*cache.txn_, key);
-  if (!marks) throw UnreadableRow();
+  if (!marks) throw UnreadableRow(key);
   return *std::move(marks);
 }
 

@@ -59,6 +59,7 @@ class DocumentCache {
     Slot(const DocumentCache& cache, std::string key, CachedDocument entry)
         : cache(cache), key(std::move(key)), entry(std::move(entry)) {}
 
+    std::string_view document_key() const override { return key; }
     std::vector<Leaf> read_group(std::string_view name) override;
     std::vector<HandledMark> read_marks() override;
 

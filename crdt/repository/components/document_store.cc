@@ -16,7 +16,7 @@ const CachedDocument* DocumentStore::fully_cached(const std::string& key) {
 
 // A partly unloaded document cannot be evicted here, because a caller may hold a pointer to it.
 Error DocumentStore::report_corrupt(Transaction& txn, const std::string& key) {
-  if (cached(key) != fully_cached(key)) throw UnreadableRow();
+  if (cached(key) != fully_cached(key)) throw UnreadableRow(key);
   return corruption_.report_document(txn, key);
 }
 
@@ -96,8 +96,8 @@ Result<void> DocumentStore::scan(Transaction& txn, const Visitor& visit) {
     if (const CachedDocument* entry = fully_cached(*key)) {
       visit(*key, entry->document);
     } else {
-      const Result<LoadedDocument> loaded = read_document(txn, *key);
-      if (!loaded) return report_corrupt(txn, *key);
+      const Result<LoadedDocument> loaded = read(txn, *key);
+      if (!loaded) return loaded.error();
       visit(*key, loaded->document);
     }
     from = keyspace::document_end(*key);

@@ -11,6 +11,7 @@ const EARLIER_INCIDENTS = [
   ["Search results are stale in eu-west", "3", "monitoring"],
 ];
 
+// Timestamps have whole seconds, so the sleeps keep the timeline in the order of these commands.
 const CHECKOUT_COMMANDS = [
   "channel #inc-checkout-errors",
   "@ann 1> /ir declare Checkout fails for 5% of requests sev 1 @ann",

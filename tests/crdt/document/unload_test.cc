@@ -18,6 +18,8 @@ namespace {
 
 // A document together with its stored rows.
 struct BackedDocument final : crdt::RowSource {
+  std::string_view document_key() const override { return "k"; }
+
   std::vector<crdt::Leaf> read_group(std::string_view name) override {
     ++group_reads;
     return groups[std::string(name)];

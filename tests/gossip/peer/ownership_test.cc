@@ -44,14 +44,20 @@ TEST(Ownership, IsSettledSoonAfterAStartAndAfterAFailure) {
   EXPECT_THAT(owners(mesh, {}, 1), ElementsAre(1, 2));
 }
 
-crdt::Bytes without_probes(crdt::BytesView frame) {
+// `keep` may change each message, and returns false to drop it.
+crdt::Bytes filter_frame(crdt::BytesView frame, bool (*keep)(Message&)) {
   crdt::HeardNames names;
   auto read = read_frame(frame, names);
   crdt::Bytes out;
-  for (const Message& message : read.value().messages) {
-    if (!std::holds_alternative<Swim>(message)) out += encode(message);
+  for (Message& message : read.value().messages) {
+    if (keep(message)) out += encode(message);
   }
   return out;
+}
+
+crdt::Bytes without_probes(crdt::BytesView frame) {
+  return filter_frame(frame,
+                      [](Message& message) { return !std::holds_alternative<Swim>(message); });
 }
 
 TEST(Ownership, StaysWithALinkedSuspectUntilItIsDeclaredDead) {
@@ -116,18 +122,14 @@ TEST(Ownership, OfOlderWorkIncludesAllPeersUntilAllAnnounceFeatures) {
 
 // Removes what a release without feature announcements would neither read nor send.
 crdt::Bytes without_features(crdt::BytesView frame) {
-  crdt::HeardNames names;
-  auto read = read_frame(frame, names);
-  crdt::Bytes out;
-  for (Message& message : read.value().messages) {
+  return filter_frame(frame, [](Message& message) {
     if (auto* hello = std::get_if<Hello>(&message)) hello->features.clear();
     if (auto* swim = std::get_if<Swim>(&message)) {
       swim->feature_view = 0;
       for (News& news : swim->news) news.features.clear();
     }
-    out += encode(message);
-  }
-  return out;
+    return true;
+  });
 }
 
 TEST(Ownership, InASparseClusterSurvivesOlderPeersThatDropAnnouncements) {

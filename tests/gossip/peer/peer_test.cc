@@ -8,7 +8,6 @@
 #include "crdt/repository/keyspace.h"
 #include "gossip/crypto/secret_mark.h"
 #include "gossip/protocol/wire.h"
-#include "tests/gossip/peer/accusation.h"
 #include "tests/support/case_count.h"
 #include "tests/support/gossip/mesh.h"
 
@@ -253,7 +252,7 @@ TEST(Peer, RandomSchedulesEndEqualOnAllPeers) {
     ASSERT_TRUE(mesh.settle(120)) << "seed " << seed;
     ASSERT_TRUE(mesh.equal()) << "seed " << seed;
     // Links may time out while no byte moves, but nobody may be accused of breaking a rule.
-    ASSERT_THAT(mesh.notices(), testing::Not(Contains(test::is_accusation()))) << "seed " << seed;
+    ASSERT_EQ(mesh.violations(), 0U) << "seed " << seed;
     ASSERT_THAT(mesh.notices(), testing::Not(Contains(HasSubstr("cannot")))) << "seed " << seed;
   }
 }

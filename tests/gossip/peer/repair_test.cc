@@ -8,7 +8,6 @@
 #include "crdt/repository/keyspace.h"
 #include "gossip/peer/peer.h"
 #include "gossip/protocol/wire.h"
-#include "tests/gossip/peer/accusation.h"
 #include "tests/support/case_count.h"
 #include "tests/support/gossip/mesh.h"
 
@@ -18,7 +17,6 @@ using crdt::Bytes;
 using test::Mesh;
 using testing::Contains;
 using testing::HasSubstr;
-using testing::Not;
 using namespace std::chrono_literals;
 
 const Bytes kHeader = crdt::keyspace::document_header("k");
@@ -269,7 +267,7 @@ TEST(PeerRepairOfThree, RandomSchedulesWithDamageEndEqualAndSound) {
       ASSERT_EQ(mesh.document(0, key), mesh.document(1, key)) << "seed " << seed;
       ASSERT_EQ(mesh.document(0, key), mesh.document(2, key)) << "seed " << seed;
     }
-    ASSERT_THAT(mesh.notices(), Not(Contains(test::is_accusation()))) << "seed " << seed;
+    ASSERT_EQ(mesh.violations(), 0U) << "seed " << seed;
   }
 }
 

@@ -7,15 +7,12 @@
 #include <optional>
 
 #include "gossip/peer/peer.h"
-#include "tests/gossip/peer/accusation.h"
 #include "tests/support/case_count.h"
 #include "tests/support/gossip/mesh.h"
 
 namespace {
 
 using test::Mesh;
-using testing::Contains;
-using testing::Not;
 
 void cut_all(Mesh& mesh) {
   for (std::size_t a = 0; a < mesh.size(); ++a) {
@@ -143,7 +140,7 @@ TEST(PeerRollback, RandomSchedulesWithPushesAndRollbacksEndEqual) {
     mesh.heal();
     ASSERT_TRUE(mesh.settle(120)) << "seed " << seed;
     ASSERT_TRUE(mesh.equal()) << "seed " << seed;
-    ASSERT_THAT(mesh.notices(), Not(Contains(test::is_accusation()))) << "seed " << seed;
+    ASSERT_EQ(mesh.violations(), 0U) << "seed " << seed;
   }
 }
 

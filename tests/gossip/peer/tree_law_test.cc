@@ -5,7 +5,6 @@
 #include <set>
 #include <string>
 
-#include "tests/gossip/peer/accusation.h"
 #include "tests/gossip/peer/forest.h"
 #include "tests/support/case_count.h"
 
@@ -111,7 +110,7 @@ TEST(PeerTreeLaw, RandomSchedulesEndEqualOnAllPeers) {
     forest.heal();
     ASSERT_TRUE(forest.settle(120)) << "seed " << seed;
     ASSERT_TRUE(forest.equal()) << "seed " << seed;
-    ASSERT_THAT(forest.notices(), Not(Contains(test::is_accusation())));
+    ASSERT_EQ(forest.violations(), 0U);
     ASSERT_THAT(forest.notices(), Not(Contains(HasSubstr("cannot"))));
   }
 }

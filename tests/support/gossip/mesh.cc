@@ -96,8 +96,10 @@ void Mesh::begin(Node& node) {
 template <class Body>
 void Mesh::run(Node& node, Body body) {
   node.repository->use(node.store.begin());
+  const std::uint64_t violations = node.peer->violations();
   body();
   node.peer->batch_end(now_);
+  violations_ += node.peer->violations() - violations;
   CHECK(node.store.commit());
   if (nodes_.size() > kWakeAllMax) node.wake_at = node.peer->wake_at();
   perform(node, node.peer->take_output());

@@ -121,6 +121,8 @@ class Mesh {
   crdt::Document document(std::size_t node, const std::string& key);
   std::vector<gossip::PeerStatus> status(std::size_t node);
   const std::vector<std::string>& notices() const { return notices_; }
+  // How often any node has blamed another for a protocol violation, also before a restart.
+  std::uint64_t violations() const { return violations_; }
   // A seed lists node indexes: "0,2" is a name with two addresses.
   std::uint64_t seed_dials() const { return seed_dials_; }
   std::uint64_t bytes_sent() const { return bytes_sent_; }
@@ -175,6 +177,7 @@ class Mesh {
   std::uint64_t next_request_ = 1;
   std::uint64_t bytes_sent_ = 0;
   std::uint64_t seed_dials_ = 0;
+  std::uint64_t violations_ = 0;
   std::vector<std::string> notices_;
 };
 
