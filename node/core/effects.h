@@ -87,7 +87,7 @@ struct PictureCall {
 // Answered by one PostAnswer.
 struct PostCall {
   ApiCallId call;
-  slack::WebPost request;
+  slack::HttpCall request;
 
   bool operator==(const PostCall&) const = default;
 };

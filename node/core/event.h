@@ -13,8 +13,8 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/instant.h"
 #include "gossip/protocol/link_id.h"
+#include "slack/feature/http_call.h"
 #include "slack/feature/picture.h"
-#include "slack/feature/web_post.h"
 
 namespace node {
 
@@ -139,7 +139,7 @@ struct PictureAnswer {
 // The result of a PostCall.
 struct PostAnswer {
   ApiCallId call;
-  slack::WebPostResult result;
+  slack::HttpResult result;
 
   bool operator==(const PostAnswer&) const = default;
 };

@@ -67,9 +67,9 @@ void FeatureCalls::complete(const PictureAnswer& answer) {
   if (const auto entry = pictures_.extract(answer.call)) entry.mapped()(answer.outcome);
 }
 
-void FeatureCalls::post(slack::WebPost request, slack::OnPosted on_result) {
+void FeatureCalls::request(slack::HttpCall call, slack::OnHttpResult on_result) {
   const ApiCallId id = calls_.draw_id();
-  core_.effects.posts.push_back({id, std::move(request)});
+  core_.effects.posts.push_back({id, std::move(call)});
   posts_.emplace(id, std::move(on_result));
 }
 

@@ -1,5 +1,5 @@
 // One feature's outbound work: selects the bot token for each call, queues the calls that may wait
-// for the rate limiter, and routes the results of pictures and posts back.
+// for the rate limiter, and routes the results of pictures and requests back.
 #pragma once
 
 #include <list>
@@ -26,7 +26,7 @@ class FeatureCalls {
                  slack::OnCallResult on_result);
   void convert_picture(const std::string& installation, slack::PictureJob job,
                        slack::OnPicture on_result);
-  void post(slack::WebPost request, slack::OnPosted on_result);
+  void request(slack::HttpCall call, slack::OnHttpResult on_result);
 
   // Ignores answers to other features' calls.
   void complete(const PictureAnswer& answer);
@@ -47,7 +47,7 @@ class FeatureCalls {
   slack::TokenStore tokens_;
   std::list<Waiting> waiting_;
   std::map<ApiCallId, slack::OnPicture> pictures_;
-  std::map<ApiCallId, slack::OnPosted> posts_;
+  std::map<ApiCallId, slack::OnHttpResult> posts_;
 };
 
 }  // namespace node

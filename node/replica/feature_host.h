@@ -67,8 +67,8 @@ class FeatureHost final : private slack::FeatureContext {
                  slack::OnCallResult on_result) override;
   void convert_picture(const std::string& installation, slack::PictureJob job,
                        slack::OnPicture on_result) override;
-  void post(slack::WebPost request, slack::OnPosted on_result) override {
-    calls_.post(std::move(request), std::move(on_result));
+  void request(slack::HttpCall call, slack::OnHttpResult on_result) override {
+    calls_.request(std::move(call), std::move(on_result));
   }
   bool owns(std::string_view key) const override;
   bool all_peers_support(std::uint16_t version) const override;

@@ -12,19 +12,22 @@ PostClient::PostClient(boost::asio::io_context& io, TlsTrust trust, std::size_t 
 
 void PostClient::call(PostCall call) {
   WebRequest request;
-  request.method = "POST";
+  request.method = std::move(call.request.method);
   request.url = std::move(call.request.url);
   request.headers = std::move(call.request.headers);
-  request.headers.emplace_back("Content-Type", kJson);
   request.body = std::move(call.request.body);
-  request.timeout = kTimeout;
-  request.response_bytes_max = kResponseBytesMax;
-  request.bounded_stream = true;
-  request.on_data = [](std::string_view) { return true; };
+  if (!request.body.empty())
+    request.headers.emplace_back("Content-Type", call.request.content_type);
+  request.timeout = call.request.timeout;
+  request.response_bytes_max = call.request.response_bytes_max;
   request.repeatable = true;  // The caller would repeat it too, only later.
   web_.send(std::move(request), [this, id = call.call](WebResult result) {
     if (!result) return on_answer_({id, {.error = result.error().message}});
-    on_answer_({id, {result->status, retry_after_of(*result, read_clock().wall)}});
+    on_answer_({id,
+                {result->status,
+                 retry_after_of(*result, read_clock().wall),
+                 {},
+                 std::move(result->body)}});
   });
 }
 

@@ -1,9 +1,8 @@
-// Performs the replica's PostCalls: JSON requests to addresses that the operator has configured.
+// Performs the replica's PostCalls: HTTP requests to addresses that the operator has configured.
 //
 // Use a client only on the loop's thread. The loop must not run after the client is destroyed.
 #pragma once
 
-#include <chrono>
 #include <cstddef>
 #include <functional>
 
@@ -14,11 +13,6 @@ namespace node {
 
 class PostClient {
  public:
-  // The shortest that the Standard Webhooks specification recommends.
-  static constexpr std::chrono::seconds kTimeout{15};
-  // Only the status matters. The body is discarded, and a longer one fails the request.
-  static constexpr std::size_t kResponseBytesMax = 1 << 20;
-
   using OnAnswer = std::function<void(PostAnswer answer)>;
 
   // `on_answer` is called once for each call, never from within call().

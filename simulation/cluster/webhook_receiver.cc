@@ -3,17 +3,12 @@
 #include <utility>
 
 namespace simulation {
-namespace {
-
-constexpr Duration kWebhookTimeout = 15s;  // As node/server/post_client.h.
-
-}  // namespace
 
 void WebhookReceiver::post(node::PostCall call, std::function<void(node::PostAnswer)> on_answer) {
   const Time now = scheduler_.now();
   const std::uint64_t fate = now < faults_until_ ? dice_.below(100) : 100;
   if (fate == 0) down_until_ = now + dice_.between(5s, 40s);
-  slack::WebPostResult result{204};
+  slack::HttpResult result{204};
   Duration delay = dice_.between(2ms, 80ms);
   const bool down = now < down_until_;
   const bool lost = !down && (fate == 1 || fate == 2);  // After the endpoint has processed it.
@@ -21,7 +16,7 @@ void WebhookReceiver::post(node::PostCall call, std::function<void(node::PostAns
     result = {.error = "connection refused"};
   } else if (lost) {
     result = {.error = "no answer in time"};
-    delay = kWebhookTimeout;
+    delay = call.request.timeout;
   } else if (fate == 3) {
     result = {429, 3s};
   } else if (fate < 12) {

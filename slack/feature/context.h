@@ -16,11 +16,11 @@
 #include "crdt/document/edit.h"
 #include "crdt/repository/local_rows.h"
 #include "crdt/repository/repository.h"
+#include "slack/feature/http_call.h"
 #include "slack/feature/picture.h"
 #include "slack/feature/sample.h"
 #include "slack/feature/settings.h"
 #include "slack/feature/vault.h"
-#include "slack/feature/web_post.h"
 #include "slack/inbound/request.h"
 #include "slack/outbound/web_api.h"
 
@@ -122,8 +122,9 @@ class FeatureContext {
                          OnCallResult on_result) = 0;
   virtual void convert_picture(const std::string& installation, PictureJob job,
                                OnPicture on_result) = 0;
-  // Sends one request, at most once, without a rate limit.
-  virtual void post(WebPost request, OnPosted on_result) = 0;
+  // Sends one request without a rate limit. It is repeated only if a reused connection closes
+  // without a response.
+  virtual void request(HttpCall call, OnHttpResult on_result) = 0;
 
   // Whether this peer should do the work named by `key` now. Each side of a partition has an
   // owner, so the work must tolerate being done twice.

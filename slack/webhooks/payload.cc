@@ -62,8 +62,8 @@ std::string payload_of(const Message& message, const Snapshot& snapshot) {
 
 }  // namespace
 
-WebPost request_for(const WebhookEndpoint& endpoint, const Message& message,
-                    const Snapshot& snapshot, crdt::WallTime now) {
+HttpCall request_for(const WebhookEndpoint& endpoint, const Message& message,
+                     const Snapshot& snapshot, crdt::WallTime now) {
   std::string body = payload_of(message, snapshot);
   const std::string id = id_text(message);
   const std::int64_t second = unix_seconds(now);

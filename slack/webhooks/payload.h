@@ -3,8 +3,8 @@
 
 #include <string_view>
 
+#include "slack/feature/http_call.h"
 #include "slack/feature/settings.h"
-#include "slack/feature/web_post.h"
 #include "slack/incident/settings/settings.h"
 #include "slack/webhooks/message.h"
 
@@ -23,7 +23,7 @@ struct Snapshot {
   return "msg_" + to_string(message.id);
 }
 
-[[nodiscard]] WebPost request_for(const WebhookEndpoint& endpoint, const Message& message,
-                                  const Snapshot& snapshot, crdt::WallTime now);
+[[nodiscard]] HttpCall request_for(const WebhookEndpoint& endpoint, const Message& message,
+                                   const Snapshot& snapshot, crdt::WallTime now);
 
 }  // namespace slack::webhooks

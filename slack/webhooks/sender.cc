@@ -27,12 +27,12 @@ constexpr std::chrono::milliseconds kPassPause{10};
 constexpr std::chrono::minutes kIdlePassEvery{10};  // To refresh the status.
 constexpr std::chrono::minutes kWarnEvery{1};       // About an unchanged error.
 
-bool asks_for_a_pause(const WebPostResult& result) {
+bool asks_for_a_pause(const HttpResult& result) {
   return result.status == 429 || result.status == 503;
 }
 
 // Whether any other message would probably fail too.
-bool suggests_outage(const WebPostResult& result) {
+bool suggests_outage(const HttpResult& result) {
   return result.status == 0 || result.status == 502 || result.status == 504 ||
          asks_for_a_pause(result);
 }
@@ -159,14 +159,14 @@ void Sender::attempt(Delivery& delivery) {
   const Snapshot snapshot{clearance.incident, *clearance.document, settings_.get(context),
                           context.settings().console_url};
   in_flight_.insert(incident);
-  context.post(request_for(pipeline_.endpoint, delivery.message, snapshot, context.now().wall),
-               [this, receipt, incident](const WebPostResult& result) {
-                 in_flight_.erase(incident);
-                 on_result(receipt, result);
-               });
+  context.request(request_for(pipeline_.endpoint, delivery.message, snapshot, context.now().wall),
+                  [this, receipt, incident](const HttpResult& result) {
+                    in_flight_.erase(incident);
+                    on_result(receipt, result);
+                  });
 }
 
-void Sender::on_result(const crdt::Bytes& receipt, const WebPostResult& result) {
+void Sender::on_result(const crdt::Bytes& receipt, const HttpResult& result) {
   pass_at_ = crdt::Instant::min();
   status_ = pipeline_.ledger.status();
   outage_failures_ = suggests_outage(result) ? outage_failures_ + 1 : 0;
@@ -187,7 +187,7 @@ void Sender::on_result(const crdt::Bytes& receipt, const WebPostResult& result) 
   publish();
 }
 
-void Sender::on_failure(Delivery& delivery, const WebPostResult& result) {
+void Sender::on_failure(Delivery& delivery, const HttpResult& result) {
   const crdt::Instant now = pipeline_.now();
   const std::chrono::seconds asked = std::min(result.retry_after, kRetryAfterMax);
   const std::chrono::milliseconds delay = work::backoff(++delivery.failures, kMessageRetryMax);

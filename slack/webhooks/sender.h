@@ -44,8 +44,8 @@ class Sender {
   [[nodiscard]] bool may_send(const Delivery& delivery) const;
   [[nodiscard]] std::vector<crdt::Bytes> choose_due();
   void attempt(Delivery& delivery);
-  void on_result(const crdt::Bytes& receipt, const WebPostResult& result);
-  void on_failure(Delivery& delivery, const WebPostResult& result);
+  void on_result(const crdt::Bytes& receipt, const HttpResult& result);
+  void on_failure(Delivery& delivery, const HttpResult& result);
   void record_failure(std::string error, int attempts);
   void settle(const crdt::Bytes& receipt, std::string_view counter);
   void publish();

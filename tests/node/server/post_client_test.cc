@@ -7,29 +7,43 @@
 namespace {
 
 // Posts to a server that sends `response`.
-slack::WebPostResult post_and_get(const std::string& response) {
+slack::HttpResult post_and_get(const std::string& response, slack::HttpCall call = {.body = "{}"},
+                               std::string* received = nullptr) {
   const tests::LoopbackServer server([&](int socket, int) {
-    static_cast<void>(tests::read_until(socket, "{}"));
+    const std::string request = tests::read_until(socket, "{}");
+    if (received != nullptr) *received = request;
     tests::write_all(socket, response);
   });
   boost::asio::io_context io(1);
-  slack::WebPostResult result;
+  slack::HttpResult result;
   node::PostClient client(io, {}, 1, [&](const node::PostAnswer& answer) {
     result = answer.result;
     io.stop();
   });
-  client.call({{1}, {"http://127.0.0.1:" + std::to_string(server.port()) + "/path", {}, "{}"}});
+  call.url = "http://127.0.0.1:" + std::to_string(server.port()) + "/path";
+  client.call({{1}, call});
   io.run();
   return result;
 }
 
 TEST(PostClient, ReportsTheStatusFollowsNoRedirectAndBoundsTheResponse) {
   EXPECT_EQ(post_and_get("HTTP/1.1 429 No\r\nRetry-After: 7\r\nContent-Length: 2\r\n\r\nno"),
-            (slack::WebPostResult{429, std::chrono::seconds(7)}));
+            (slack::HttpResult{429, std::chrono::seconds(7), "", "no"}));
   EXPECT_EQ(post_and_get("HTTP/1.1 307 Go\r\nLocation: /b\r\nContent-Length: 0\r\n\r\n").status,
             307);
   EXPECT_EQ(post_and_get("HTTP/1.1 200 OK\r\nContent-Length: 1048577\r\n\r\n").error,
             node::kResponseTooLong);
+}
+
+TEST(PostClient, SendsTheGivenMethodAndTypeAndKeepsToTheGivenLimit) {
+  const std::string response = "HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nid=7";
+  slack::HttpCall call{.body = "{}", .method = "PUT", .content_type = "text/plain"};
+  std::string received;
+  EXPECT_EQ(post_and_get(response, call, &received).body, "id=7");
+  EXPECT_TRUE(received.starts_with("PUT /path ")) << received;
+  EXPECT_NE(received.find("Content-Type: text/plain\r\n"), std::string::npos) << received;
+  call.response_bytes_max = 3;
+  EXPECT_EQ(post_and_get(response, call).error, node::kResponseTooLong);
 }
 
 TEST(RetryAfter, IsSecondsOrADateAndAtMostADay) {

@@ -14,7 +14,7 @@ namespace {
 
 using namespace std::chrono_literals;
 using nlohmann::json;
-using slack::WebPostResult;
+using slack::HttpResult;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
@@ -55,7 +55,7 @@ struct Site {
     }
     hook.run(5s);
   }
-  void fail_with(const WebPostResult& result) {
+  void fail_with(const HttpResult& result) {
     hook.answer = [result](const Received&) { return result; };
   }
   [[nodiscard]] std::string logs() const {
@@ -212,9 +212,9 @@ TEST(Webhooks, APeerSendsWhatTheOwnersFilterLacks) {
 
 TEST(Webhooks, ABadEventBacksOffAndBlocksNeitherOtherEventsNorOtherEndpoints) {
   Site site({endpoint_named("hook"), endpoint_named("silent")});
-  site.hook.answer = [](const Received& request) -> std::optional<WebPostResult> {
+  site.hook.answer = [](const Received& request) -> std::optional<HttpResult> {
     if (request.endpoint == "silent") return std::nullopt;
-    return WebPostResult{request.summary() == "task.added bad" ? 400 : 200};
+    return HttpResult{request.summary() == "task.added bad" ? 400 : 200};
   };
   site.ir("add bad");
   site.ir("add good");

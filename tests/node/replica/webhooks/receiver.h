@@ -69,7 +69,7 @@ class Receiver {
   }
 
   // Returns nothing to leave a request unanswered.
-  std::function<std::optional<slack::WebPostResult>(const Received&)> answer;
+  std::function<std::optional<slack::HttpResult>(const Received&)> answer;
   std::vector<Received> requests;
 
  private:
@@ -77,7 +77,7 @@ class Receiver {
     const std::string host = call.request.url.substr(std::string("https://").size());
     Received one{peer, cluster_.now().steady, host.substr(0, host.find('.')),
                  call.request.headers.at(0).second, nlohmann::json::parse(call.request.body)};
-    const auto result = answer ? answer(one) : slack::WebPostResult{204};
+    const auto result = answer ? answer(one) : slack::HttpResult{204};
     one.accepted = result && result->status / 100 == 2;
     requests.push_back(std::move(one));
     if (result && cluster_.running(peer)) {
