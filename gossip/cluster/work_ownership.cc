@@ -15,8 +15,15 @@ bool WorkOwnership::update(crdt::Instant now, bool eligible) {
 }
 
 bool WorkOwnership::owns(std::string_view key, const Requirement& required) const {
-  // A link may have closed earlier in this batch, after readiness was last updated.
-  if (!readiness_.working() || !caught_up()) return false;
+  return working() && owner_of(key, candidates(required)) == member_of(self_.key);
+}
+
+OwnerRank WorkOwnership::owner_rank(std::string_view key, const Requirement& required) const {
+  const std::vector<MemberId> members = candidates(required);
+  return {members_before(key, members, member_of(self_.key)), members.size(), working()};
+}
+
+std::vector<MemberId> WorkOwnership::candidates(const Requirement& required) const {
   const Membership& membership = detector_.membership();
   const MemberId self = member_of(self_.key);
   const auto linked = [&](const MemberId& id) {
@@ -29,7 +36,7 @@ bool WorkOwnership::owns(std::string_view key, const Requirement& required) cons
     // A linked suspect has usually only answered a probe late, and is still doing its work.
     if (member.state == Liveness::kAlive || linked(id)) ready.push_back(id);
   }
-  return owner_of(key, qualified(std::move(ready), membership.features(), required)) == self;
+  return qualified(std::move(ready), membership.features(), required);
 }
 
 bool WorkOwnership::has_substitute() const {

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <vector>
 
 #include "crdt/base/instant.h"
 #include "gossip/cluster/failure_detector.h"
@@ -26,12 +27,17 @@ class WorkOwnership {
   [[nodiscard]] bool update(crdt::Instant now, bool eligible);
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const { return readiness_.wake_at(); }
 
-  // See the methods on_duty(), has_substitute() and all_support() of Peer.
+  // See the methods on_duty(), owner_rank(), has_substitute() and all_support() of Peer.
   [[nodiscard]] bool owns(std::string_view key, const Requirement& required) const;
+  [[nodiscard]] OwnerRank owner_rank(std::string_view key, const Requirement& required) const;
   [[nodiscard]] bool has_substitute() const;
   [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
 
  private:
+  // A link may have closed earlier in this batch, after readiness was last updated.
+  [[nodiscard]] bool working() const { return readiness_.working() && caught_up(); }
+  // Returns those that meet the requirement among this node and the other ready members.
+  [[nodiscard]] std::vector<MemberId> candidates(const Requirement& required) const;
   // Whether every live neighbor has been scanned to the end of its log.
   [[nodiscard]] bool caught_up() const;
 

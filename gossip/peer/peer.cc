@@ -231,6 +231,9 @@ bool Peer::pushes_to_all() const { return parts_->writes.pushes_to_all(); }
 bool Peer::on_duty(std::string_view key, const Requirement& required) const {
   return parts_->ownership.owns(key, required);
 }
+OwnerRank Peer::owner_rank(std::string_view key, const Requirement& required) const {
+  return parts_->ownership.owner_rank(key, required);
+}
 bool Peer::all_support(std::string_view feature, std::uint16_t version) const {
   return parts_->ownership.all_support(feature, version);
 }

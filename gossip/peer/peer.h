@@ -118,6 +118,8 @@ class Peer : public PeerLimits {
   // Whether this node owns the work named `key`. If all peers have the same view, exactly one of
   // those that are alive, ready and caught up does (gossip/swim/duty.h).
   [[nodiscard]] bool on_duty(std::string_view key, const Requirement& required = {}) const;
+  // This node's position in the line of succession for that work.
+  [[nodiscard]] OwnerRank owner_rank(std::string_view key, const Requirement& required) const;
   // Whether every other member, alive or not, is known to run at least this version of `feature`.
   [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
   // Whether another ready member could own all the work that this one can.

@@ -7,16 +7,31 @@
 #include "crdt/base/hash64.h"
 
 namespace gossip {
+namespace {
+
+// Among equal hashes, the greater id wins.
+std::pair<std::uint64_t, MemberId> rendezvous_weight(std::string_view key, MemberId member) {
+  return {crdt::hash64(crdt::ByteWriter().number(member.value).octets(key).take()), member};
+}
+
+}  // namespace
 
 std::optional<MemberId> owner_of(std::string_view key, const std::vector<MemberId>& members) {
   std::optional<std::pair<std::uint64_t, MemberId>> heaviest;
   for (const MemberId member : members) {
-    const crdt::Bytes both = crdt::ByteWriter().number(member.value).octets(key).take();
-    const std::pair weight{crdt::hash64(both), member};  // Equal hashes: the greater id.
+    const auto weight = rendezvous_weight(key, member);
     if (!heaviest || weight > *heaviest) heaviest = weight;
   }
   if (!heaviest) return std::nullopt;
   return heaviest->second;
+}
+
+std::size_t members_before(std::string_view key, const std::vector<MemberId>& members,
+                           MemberId member) {
+  if (std::ranges::find(members, member) == members.end()) return members.size();
+  const auto own = rendezvous_weight(key, member);
+  return static_cast<std::size_t>(std::ranges::count_if(
+      members, [&](MemberId other) { return rendezvous_weight(key, other) > own; }));
 }
 
 std::vector<MemberId> qualified(std::vector<MemberId> members, const FeatureDirectory& features,

@@ -7,6 +7,7 @@
 // Source   Thaler, Ravishankar 1998: highest random weight.
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -19,6 +20,16 @@ namespace gossip {
 // Of `members`, the owner of `key`; nothing where there are none. Their order does not matter.
 [[nodiscard]] std::optional<MemberId> owner_of(std::string_view key,
                                                const std::vector<MemberId>& members);
+
+// Returns how many of `members` would own `key` before `member`, or all if it is not one of them.
+[[nodiscard]] std::size_t members_before(std::string_view key, const std::vector<MemberId>& members,
+                                         MemberId member);
+
+struct OwnerRank {
+  std::size_t index = 0;  // From members_before().
+  std::size_t count = 1;  // The candidates.
+  bool working = false;   // Whether this node is ready to own work.
+};
 
 // What a member must run to own a piece of work. By default every member qualifies.
 struct Requirement {

@@ -17,6 +17,10 @@ bool is_announced(const slack::Manifest& manifest, const ReplicaConfig& config) 
   return !manifest.prefers_oauth || config.app.oauth();
 }
 
+gossip::Requirement requirement_of(const slack::Manifest& manifest, const ReplicaConfig& config) {
+  return {is_announced(manifest, config) ? manifest.name : "", manifest.predates_announcements};
+}
+
 crdt::BytesView cluster_secret_of(const ReplicaConfig& config) {
   const auto& secret = config.gossip.cluster_secret;
   return secret ? gossip::view_of(secret->bytes) : crdt::BytesView();
@@ -156,8 +160,14 @@ void FeatureHost::convert_picture(const std::string& installation, slack::Pictur
 }
 
 bool FeatureHost::owns(std::string_view key) const {
-  const auto required = is_announced(manifest_, core_.config) ? manifest_.name : "";
-  return core_.peer && core_.peer->on_duty(key, {required, manifest_.predates_announcements});
+  return core_.peer && core_.peer->on_duty(key, requirement_of(manifest_, core_.config));
+}
+
+slack::OwnerRank FeatureHost::owner_rank(std::string_view key) const {
+  if (!core_.peer) return {};
+  const gossip::OwnerRank found =
+      core_.peer->owner_rank(key, requirement_of(manifest_, core_.config));
+  return {found.index, found.count, found.working};
 }
 
 bool FeatureHost::all_peers_support(std::uint16_t version) const {

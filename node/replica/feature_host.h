@@ -71,6 +71,7 @@ class FeatureHost final : private slack::FeatureContext {
     calls_.request(std::move(call), std::move(on_result));
   }
   bool owns(std::string_view key) const override;
+  slack::OwnerRank owner_rank(std::string_view key) const override;
   bool all_peers_support(std::uint16_t version) const override;
   std::uint64_t log_head() const override { return core_.repository.head(); }
   bool all_peers_hold(std::uint64_t row) override;

@@ -5,7 +5,7 @@
 
 #include "node/os/clock.h"
 #include "slack/webhooks/feature.h"
-#include "slack/webhooks/sender.h"
+#include "slack/work/outbox.h"
 
 namespace node {
 namespace {
@@ -86,7 +86,7 @@ PostClient& OutboundServices::post_client() {
   const auto trust = TlsTrust::load();
   if (!trust) log_.write(Level::kError, "webhooks cannot use HTTPS: " + trust.error().message);
   constexpr std::size_t kActiveMax =
-      slack::webhooks::kEndpointsMax * slack::webhooks::kRequestsInFlightMax;
+      slack::webhooks::kEndpointsMax * slack::work::kRequestsInFlightMax;
   posts_ = std::make_unique<PostClient>(
       io_, trust ? *trust : TlsTrust(), kActiveMax,
       [this](PostAnswer answer) { static_cast<void>(intake_.submit(std::move(answer))); });

@@ -407,7 +407,7 @@ void Cluster::perform(Node& node, node::Effects&& effects) {
   }
   for (node::PostCall& call : effects.posts) {
     note(node, "posts a webhook", call.request.body);
-    webhooks_.post(std::move(call), on_answer);
+    webhooks_.post(node.index, std::move(call), on_answer);
   }
   for (node::Notice& notice : effects.notices) {
     note(node, "notes", notice.text);

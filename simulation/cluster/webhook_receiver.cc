@@ -4,16 +4,26 @@
 
 namespace simulation {
 
-void WebhookReceiver::post(node::PostCall call, std::function<void(node::PostAnswer)> on_answer) {
+std::optional<Duration> WebhookReceiver::blocked_for(std::size_t sender,
+                                                     const slack::HttpCall& call) const {
+  Dice route(seed_, "route to " + call.url);
+  if (nodes_ < 2 || route.below(2 * nodes_) != sender) return std::nullopt;
+  return route.chance(1, 2) ? Duration(call.timeout) : Duration(2ms);
+}
+
+void WebhookReceiver::post(std::size_t sender, node::PostCall call,
+                           std::function<void(node::PostAnswer)> on_answer) {
   const Time now = scheduler_.now();
   const std::uint64_t fate = now < faults_until_ ? dice_.below(100) : 100;
   if (fate == 0) down_until_ = now + dice_.between(5s, 40s);
   slack::HttpResult result{204};
   Duration delay = dice_.between(2ms, 80ms);
-  const bool down = now < down_until_;
+  const std::optional<Duration> blocked = blocked_for(sender, call.request);
+  const bool down = blocked || now < down_until_;
   const bool lost = !down && (fate == 1 || fate == 2);  // After the endpoint has processed it.
   if (down) {
     result = {.error = "connection refused"};
+    delay = blocked.value_or(delay);
   } else if (lost) {
     result = {.error = "no answer in time"};
     delay = call.request.timeout;

@@ -11,8 +11,7 @@
 #include "slack/feature/packed.h"
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/events.h"
-#include "slack/json/json_reader.h"
-#include "slack/webhooks/ledger.h"
+#include "slack/work/ledger.h"
 
 namespace simulation {
 namespace {
@@ -81,23 +80,19 @@ std::optional<Failure> check_webhook(const slack::WebhookEndpoint& endpoint,
   std::map<std::string, std::string> names;  // By id.
   std::map<std::string, std::set<std::string>> sent;
   std::map<std::string, std::set<std::string>> accepted;
-  // By id and timestamp. Two peers can accept one request in different seconds, and each of their
-  // records is then delivered (docs/reference/events.md).
-  std::set<std::pair<std::string, std::string>> confirmed;
+  std::set<std::string> confirmed;  // Ids.
   for (const WebhookRequest& request : requests) {
     if (request.url != endpoint.url) continue;
-    const auto body = nlohmann::json::parse(request.body);
-    const std::string name = webhook_event_name(body);
+    const std::string name = webhook_event_name(nlohmann::json::parse(request.body));
     if (names.emplace(request.id, name).first->second != name) {
       return Failure{"safety", "a webhook id names one event", request.id};
     }
-    const std::pair delivery(request.id, slack::string_at(body, "timestamp"));
-    if (rules.faultless && confirmed.contains(delivery)) {
+    if (rules.faultless && confirmed.contains(request.id)) {
       return Failure{"safety", "without faults no webhook is repeated", name};
     }
     sent[name].insert(request.id);
     if (request.accepted) accepted[name].insert(request.id);
-    if (request.accepted && request.answered) confirmed.insert(delivery);
+    if (request.accepted && request.answered) confirmed.insert(request.id);
   }
   const auto ledger = store.documents.find("webhook/" + endpoint.name);
   if (ledger == store.documents.end()) {
@@ -133,8 +128,8 @@ std::optional<Failure> audit_webhooks(const Plan& plan, Cluster& cluster, NodeIn
       const auto status = document.leaves.find("status");
       if (failure || !key.starts_with("webhook/") || status == document.leaves.end()) continue;
       const crdt::Leaf& latest = *std::ranges::max_element(status->second, {}, &crdt::Leaf::rank);
-      using slack::webhooks::EndpointStatus;
-      if (slack::unpack<EndpointStatus>(latest.value).waiting == 0) continue;
+      using slack::work::DestinationStatus;
+      if (slack::unpack<DestinationStatus>(latest.value).waiting == 0) continue;
       failure = Failure{"liveness", "after healing no webhook waits", key};
     }
     if (!failure || failure->kind == "safety" || poll == kWebhookPollsMax) return failure;

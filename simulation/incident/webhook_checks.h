@@ -1,6 +1,7 @@
 // Compares what a webhook endpoint received with the events in a store.
 //
-// 1. Every stored event that the endpoint selects has been accepted at least once.
+// 1. Every stored event that the endpoint selects has been accepted at least once, even if one
+//    node can never reach the endpoint.
 // 2. Each event has one id, and each id has one event.
 // 3. Without faults in the cluster, no request follows a successful answer for its id.
 #pragma once

@@ -56,6 +56,14 @@ struct ClusterView {
   [[nodiscard]] bool partitioned() const { return reachable < peers; }
 };
 
+// This peer's position among the peers that could own a piece of work, in an order on which peers
+// with the same view agree. The first is the owner.
+struct OwnerRank {
+  std::size_t index = 0;  // Equals `count` if this peer runs an older version than the others.
+  std::size_t count = 1;
+  bool working = false;  // Whether this peer is ready to own work now.
+};
+
 class FeatureContext {
  public:
   virtual ~FeatureContext() = default;
@@ -129,6 +137,7 @@ class FeatureContext {
   // Whether this peer should do the work named by `key` now. Each side of a partition has an
   // owner, so the work must tolerate being done twice.
   [[nodiscard]] virtual bool owns(std::string_view key) const = 0;
+  [[nodiscard]] virtual OwnerRank owner_rank(std::string_view key) const = 0;
   // Whether every other peer is known to run at least this version of the feature.
   [[nodiscard]] virtual bool all_peers_support(std::uint16_t version) const = 0;
   // The newest row of this peer's log, and whether every member has stored all changes up to a row.

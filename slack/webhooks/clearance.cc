@@ -15,14 +15,13 @@ constexpr std::chrono::seconds kPrivacyWait{60};
 
 }  // namespace
 
-Clearance clear(Pipeline& pipeline, const Delivery& delivery) {
+Clearance clear(Pipeline& pipeline, const Message& message, crdt::Instant queued_at) {
   FeatureContext& context = pipeline.context;
-  const Message& message = delivery.message;
   const std::string key = message.incident.incident_key();
   const bool forgotten = message.cause.time < context.horizon().of(key);
   if (forgotten || !pipeline.subscription.contains(message.type)) return {Verdict::kWithhold};
 
-  const auto waited = pipeline.now() - delivery.queued_at;
+  const auto waited = pipeline.now() - queued_at;
   const auto own = context.document(key);
   if (!own) return {Verdict::kWait};
   const bool behind = order_after(**own, {}).clock <= message.cause.order.clock;

@@ -19,6 +19,6 @@ struct Clearance {
   const crdt::Document* document = nullptr;
 };
 
-[[nodiscard]] Clearance clear(Pipeline& pipeline, const Delivery& delivery);
+[[nodiscard]] Clearance clear(Pipeline& pipeline, const Message& message, crdt::Instant queued_at);
 
 }  // namespace slack::webhooks

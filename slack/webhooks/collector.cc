@@ -6,6 +6,7 @@
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/incident.h"
 #include "slack/webhooks/follow_ups.h"
+#include "slack/webhooks/sender.h"
 #include "slack/work/key_scan.h"
 
 namespace slack::webhooks {
@@ -24,7 +25,8 @@ bool Collector::collect(std::string_view key, std::uint64_t row) {
   const auto covers = [&](const auto& type) { return type.second <= time; };
   const auto id = ChannelId::from_key(timeline_document(key));
   if (!id || std::ranges::none_of(pipeline_.subscription, covers)) return true;
-  if (pipeline_.outbox.full() || reviews_.size() >= pipeline_.limits.waiting) return false;
+  if (pipeline_.outbox.deliveries().full() || reviews_.size() >= pipeline_.policy.waiting)
+    return false;
   const auto value = pipeline_.context.record(key);
   // The log reports a corrupt record again when it has been repaired.
   if (!value || !*value || !is_activity(**value)) return true;
@@ -72,10 +74,10 @@ std::optional<crdt::Instant> Collector::tick() {
 
 bool Collector::review(const ChannelId& id, const Review& review) {
   const auto is_recent = [&](crdt::WallTime time) {
-    return pipeline_.age_of(time) < pipeline_.limits.give_up_after;
+    return pipeline_.age_of(time) < pipeline_.policy.give_up_after;
   };
   const auto document = pipeline_.context.document(id.incident_key());
-  if (!document || pipeline_.outbox.full()) return false;
+  if (!document || pipeline_.outbox.deliveries().full()) return false;
   if (!admits(id, **document)) return !review.milestone || !is_recent(*review.milestone);
   // An incident whose phase was never set has no follow-ups.
   const Incident incident = read_incident(**document, id);
@@ -99,15 +101,12 @@ void Collector::queue(std::vector<Message> messages, std::uint64_t row) {
   for (Message& message : messages) {
     const auto type = pipeline_.subscription.find(message.type);
     if (type == pipeline_.subscription.end() || message.cause.time < type->second) continue;
-    crdt::Bytes receipt = pipeline_.ledger.receipt_key(message);
-    if (pipeline_.ledger.has_receipt(receipt)) continue;
-    pipeline_.outbox.add(
-        {std::move(message), std::move(receipt), row, pipeline_.now(), pipeline_.now()});
+    queue_message(pipeline_, std::move(message), row);
   }
 }
 
 std::optional<std::uint64_t> Collector::oldest_row() const {
-  std::optional<std::uint64_t> oldest = pipeline_.outbox.oldest_row();
+  std::optional<std::uint64_t> oldest = pipeline_.outbox.deliveries().oldest_row();
   for (const auto& [id, review] : reviews_) {
     oldest = std::min(oldest.value_or(review.row), review.row);
   }

@@ -1,6 +1,7 @@
 #include "slack/webhooks/feature.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <memory>
 #include <utility>
@@ -9,24 +10,27 @@
 #include "slack/feature/timeline_key.h"
 #include "slack/webhooks/collector.h"
 #include "slack/webhooks/listing.h"
-#include "slack/webhooks/sender.h"
 
 namespace slack::webhooks {
 namespace {
 
 constexpr std::string_view kIncidentRecordPrefix = "tchannel/";
 
+// Indexed by work::OutboxEvent.
+constexpr std::array<CounterInfo, 4> kWebhookCounters{{
+    {"webhooks_delivered", "Events that a webhook endpoint accepted."},
+    {"webhook_attempts_failed", "Webhook requests that failed."},
+    {"webhooks_given_up", "Events that no webhook request delivered in time."},
+    {"webhooks_withheld", "Events not sent to a webhook, such as private ones."},
+}};
+
 class ListingFeature final : public Feature {
  public:
   [[nodiscard]] Manifest manifest() const override {
-    return {
-        .name = "webhooks",
-        .routes = {{"GET", "/api/v1/webhooks", Access::kReader,
-                    "the outgoing webhooks and their failures"}},
-        .counters = {{kDeliveredCounter, "Events that a webhook endpoint accepted."},
-                     {kFailedCounter, "Webhook requests that failed."},
-                     {kGivenUpCounter, "Events that no webhook request delivered in time."},
-                     {kWithheldCounter, "Events not sent to a webhook, such as private ones."}}};
+    return {.name = "webhooks",
+            .routes = {{"GET", "/api/v1/webhooks", Access::kReader,
+                        "the outgoing webhooks and their failures"}},
+            .counters = {kWebhookCounters.begin(), kWebhookCounters.end()}};
   }
 
   void start(FeatureContext& context) override { context_ = &context; }
@@ -39,7 +43,9 @@ class ListingFeature final : public Feature {
   }
 
   void add(const std::string& name, const Feature& endpoint) { endpoints_[name] = &endpoint; }
-  void count(std::string_view counter) { context_->count(counter); }
+  void count(work::OutboxEvent event) {
+    context_->count(kWebhookCounters.at(static_cast<std::size_t>(event)).name);
+  }
 
  private:
   FeatureContext* context_ = nullptr;
@@ -48,71 +54,66 @@ class ListingFeature final : public Feature {
 
 class EndpointFeature final : public Feature {
  public:
-  EndpointFeature(const WebhookEndpoint& endpoint, Limits limits, ListingFeature& listing)
+  EndpointFeature(const WebhookEndpoint& endpoint, const work::OutboxPolicy& policy,
+                  ListingFeature& listing)
       : name_(endpoint.name),
         feature_name_("webhook:" + name_),
-        ledger_key_(std::string(kLedgerKeyPrefix) + name_),
+        ledger_key_(ledger_key(name_)),
         receipt_prefix_(timeline_prefix(ledger_key_)),
-        limits_(limits),
+        policy_(policy),
         listing_(listing) {}
 
   [[nodiscard]] Manifest manifest() const override {
     return {.name = feature_name_,
+            .version = 2,  // Version 1 ignores hand-overs, so it must not be an owner.
             .key_prefixes = {kIncidentRecordPrefix, ledger_key_, receipt_prefix_}};
   }
 
   void start(FeatureContext& context) override {
-    parts_ = std::make_unique<Parts>(Pipeline{context, limits_, {}, Ledger(context, name_)},
-                                     [this](std::string_view name) { listing_.count(name); });
+    const auto count = [this](work::OutboxEvent event) { listing_.count(event); };
+    pipeline_.emplace(context, work::Destination{ledger_key_, name_, "webhook " + name_, count},
+                      policy_);
+    collector_.emplace(*pipeline_);
   }
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
     if (key.starts_with(kIncidentRecordPrefix)) {
-      return refresh(context) && parts_->collector.collect(key, row);
+      return refresh(context) && collector_->collect(key, row);
     }
     if (key == ledger_key_) subscribed_ = false;  // Another peer may have subscribed earlier.
-    if (key.starts_with(receipt_prefix_)) parts_->pipeline.outbox.erase(crdt::Bytes(key));
+    if (key.starts_with(receipt_prefix_)) pipeline_->outbox.receipt_stored(key);
     return true;
   }
 
   [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
-    return parts_->collector.oldest_row();
+    return collector_->oldest_row();
   }
 
   std::optional<crdt::Instant> tick(FeatureContext& context) override {
     if (!refresh(context)) return context.now().steady + work::kRepairWait;
-    std::optional<crdt::Instant> deadline = parts_->collector.tick();
-    keep_earliest(deadline, parts_->sender.tick());
+    std::optional<crdt::Instant> deadline = collector_->tick();
+    keep_earliest(deadline, pipeline_->outbox.tick());
     return deadline;
   }
 
   [[nodiscard]] Backlog backlog() const override {
-    return {parts_->pipeline.outbox.size(), {}, {}};
+    return {pipeline_->outbox.deliveries().size(), {}, {}};
   }
 
  private:
-  struct Parts {
-    Parts(Pipeline shared, Sender::Count count)
-        : pipeline(std::move(shared)), sender(pipeline, std::move(count)) {}
-
-    Pipeline pipeline;
-    Collector collector{pipeline};
-    Sender sender;
-  };
-
   // Adopts reloaded settings. Returns false if the endpoint is gone or its ledger is corrupt.
   bool refresh(FeatureContext& context) {
     const auto& endpoints = context.settings().webhooks;
     const auto endpoint = std::ranges::find(endpoints, name_, &WebhookEndpoint::name);
     if (endpoint == endpoints.end()) return false;
-    Pipeline& pipeline = parts_->pipeline;
+    Pipeline& pipeline = *pipeline_;
     if (*endpoint != pipeline.endpoint) {
       pipeline.endpoint = *endpoint;
-      parts_->sender.retry_now();
+      pipeline.outbox.configure(host_of(*endpoint), filter_of(*endpoint));
       subscribed_ = false;
     }
     if (subscribed_) return true;
-    auto subscription = pipeline.ledger.subscribe(*endpoint);
+    auto subscription = subscribe(context, *endpoint);
     if (!subscription) return false;
     pipeline.subscription = *std::move(subscription);
     subscribed_ = true;
@@ -124,19 +125,20 @@ class EndpointFeature final : public Feature {
   std::string feature_name_;
   std::string ledger_key_;
   std::string receipt_prefix_;
-  Limits limits_;
+  work::OutboxPolicy policy_;
   ListingFeature& listing_;
-  std::unique_ptr<Parts> parts_;
+  std::optional<Pipeline> pipeline_;
+  std::optional<Collector> collector_;
   bool subscribed_ = false;
 };
 
 }  // namespace
 
 void add_features(Features& features, const std::vector<WebhookEndpoint>& endpoints,
-                  Limits limits) {
+                  const work::OutboxPolicy& policy) {
   auto listing = std::make_unique<ListingFeature>();
   for (const WebhookEndpoint& endpoint : endpoints) {
-    features.push_back(std::make_unique<EndpointFeature>(endpoint, limits, *listing));
+    features.push_back(std::make_unique<EndpointFeature>(endpoint, policy, *listing));
     listing->add(endpoint.name, *features.back());
   }
   features.push_back(std::move(listing));

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "slack/feature/feature.h"
-#include "slack/webhooks/pipeline.h"
+#include "slack/work/outbox.h"
 
 namespace slack::webhooks {
 
@@ -18,6 +18,6 @@ inline constexpr std::size_t kEndpointNameBytesMax = 24;  // A feature's name ha
 
 // Later changes to the endpoints' settings take effect, but a change of names needs new features.
 void add_features(Features& features, const std::vector<WebhookEndpoint>& endpoints,
-                  Limits limits = {});
+                  const work::OutboxPolicy& policy = {});
 
 }  // namespace slack::webhooks

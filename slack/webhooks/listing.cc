@@ -6,13 +6,14 @@
 
 #include "slack/text/calendar.h"
 #include "slack/webhooks/ledger.h"
+#include "slack/work/ledger.h"
 
 namespace slack::webhooks {
 namespace {
 
 constexpr std::size_t kLedgersListedMax = 1'000;  // Includes those of removed endpoints.
 
-nlohmann::json endpoint_json(const std::string& name, const EndpointStatus& status) {
+nlohmann::json endpoint_json(const std::string& name, const work::DestinationStatus& status) {
   nlohmann::json json = {{"name", name},
                          {"host", status.host},
                          {"events", nlohmann::json::array()},
@@ -20,8 +21,8 @@ nlohmann::json endpoint_json(const std::string& name, const EndpointStatus& stat
                          {"last_success_at", nullptr},
                          {"last_failure", nullptr},
                          {"given_up", status.given_up}};
-  for (std::size_t at = 0; at < status.events.size();) {
-    const std::string pattern = status.events.substr(at, status.events.find(',', at) - at);
+  for (std::size_t at = 0; at < status.filter.size();) {
+    const std::string pattern = status.filter.substr(at, status.filter.find(',', at) - at);
     at += pattern.size() + 1;
     json["events"].push_back(pattern);
   }
@@ -40,16 +41,18 @@ nlohmann::json endpoint_json(const std::string& name, const EndpointStatus& stat
 
 RouteResponse list_endpoints(FeatureContext& context,
                              const std::function<std::size_t(const std::string& name)>& waiting) {
-  std::map<std::string, EndpointStatus> statuses;
+  std::map<std::string, work::DestinationStatus> statuses;
   for (const std::string& key : context.document_keys(kLedgerKeyPrefix, "", kLedgersListedMax)) {
     const std::string name = key.substr(kLedgerKeyPrefix.size());
-    EndpointStatus status = Ledger(context, name).status();
-    const bool in_use = context.now().wall < status.written_at + 2 * kStatusRefresh;
+    work::DestinationStatus status = work::Ledger(context, key).status();
+    const bool in_use = context.now().wall < status.written_at + 2 * work::kStatusRefresh;
     if (in_use) statuses[name] = std::move(status);
   }
   for (const WebhookEndpoint& endpoint : context.settings().webhooks) {
-    EndpointStatus& status = statuses[endpoint.name] = Ledger(context, endpoint.name).status();
-    describe_endpoint(endpoint, status);
+    work::DestinationStatus& status = statuses[endpoint.name] =
+        work::Ledger(context, ledger_key(endpoint.name)).status();
+    status.host = host_of(endpoint);
+    status.filter = filter_of(endpoint);
     status.waiting = waiting(endpoint.name);
   }
   nlohmann::json list = nlohmann::json::array();

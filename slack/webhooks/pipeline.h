@@ -1,26 +1,27 @@
 // What the collector and the sender of one endpoint share.
 #pragma once
 
-#include <chrono>
-#include <cstddef>
+#include <utility>
 
+#include "slack/incident/settings/store.h"
 #include "slack/webhooks/ledger.h"
-#include "slack/webhooks/outbox.h"
+#include "slack/webhooks/message.h"
+#include "slack/work/outbox.h"
 
 namespace slack::webhooks {
 
-struct Limits {
-  std::size_t waiting = 10'000;  // Messages in memory, per endpoint.
-  // From the time of the event. It covers a receiver that is down for a weekend.
-  std::chrono::seconds give_up_after = std::chrono::hours(72);
-};
-
 struct Pipeline {
+  Pipeline(FeatureContext& feature_context, work::Destination destination,
+           const work::OutboxPolicy& outbox_policy)
+      : context(feature_context),
+        policy(outbox_policy),
+        outbox(context, std::move(destination), policy) {}
+
   FeatureContext& context;
-  Limits limits;
-  WebhookEndpoint endpoint;
-  Ledger ledger;
-  Outbox outbox{limits.waiting};
+  work::OutboxPolicy policy;
+  work::Outbox outbox;
+  WebhookEndpoint endpoint{};
+  SettingsCache settings{};
   Subscription subscription{};
 
   [[nodiscard]] crdt::Instant now() const { return context.now().steady; }

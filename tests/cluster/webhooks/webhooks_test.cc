@@ -3,10 +3,13 @@
 #include <gtest/gtest.h>
 
 #include <fstream>
+#include <mutex>
+#include <set>
 
 #include "node/os/text_file.h"
 #include "tests/cluster/cluster.h"
 #include "tests/support/deployment.h"
+#include "tests/support/loopback_server.h"
 #include "tests/support/places.h"
 
 namespace {
@@ -15,16 +18,16 @@ struct WebhookPeers : testing::Test {
   static constexpr const char* kSecret = "whsec_YSBzZWNyZXQgdGhhdCBpcyBvbmx5IGZvciB0ZXN0cyE=";
   static constexpr const char* kPrevious = "whsec_dGhlIG9sZCBzZWNyZXQsIGZvciB0ZXN0cw==";
 
-  // Adds the endpoint to the running peers.
-  void configure(const std::string& url) {
+  // Adds the endpoint to the running peers. Peer `odd` gets `odd_url` instead of `url`.
+  void configure(const std::string& url, int odd = 0, const std::string& odd_url = {}) {
     for (int peer = 1; peer <= 3; ++peer) {
       const std::filesystem::path folder = cluster.peers().folder_of(peer);
-      node::write_new_file(folder / "hook-secret", kSecret).value();
-      node::write_new_file(folder / "hook-previous", kPrevious).value();
+      node::replace_file(folder / "hook-secret", kSecret).value();
+      node::replace_file(folder / "hook-previous", kPrevious).value();
       auto config =
           nlohmann::json::parse(node::read_text_file(folder / "config.json").value().text);
       config["webhooks"] = {{{"name", "tickets"},
-                             {"url", url},
+                             {"url", peer == odd ? odd_url : url},
                              {"secret_file", "hook-secret"},
                              {"previous_secret_file", "hook-previous"},
                              {"events", {"followup.*"}},
@@ -46,10 +49,15 @@ struct WebhookPeers : testing::Test {
     int found = 0;
     EXPECT_TRUE(tests::poll_until([&] {
       found = found % 3 + 1;
-      const std::string metrics = cluster.peers().admin(found).call("GET", "/metrics").value().body;
-      return metrics.find("\nmuster_webhook_attempts_failed_total 0") == std::string::npos;
+      return counter(found, "webhook_attempts_failed") > 0;
     }));
     return found;
+  }
+
+  long counter(int peer, const std::string& name) {
+    const std::string metrics = cluster.peers().admin(peer).call("GET", "/metrics").value().body;
+    const std::string label = "\nmuster_" + name + "_total ";
+    return std::stol(metrics.substr(metrics.find(label) + label.size()));
   }
 
   tests::Cluster cluster;
@@ -97,6 +105,50 @@ TEST_F(WebhookPeers, SignAsTheStandardSaysAndKeepTheIdWhenTheSenderIsKilled) {
     return listed["waiting"] == 0 && listed["last_success_at"].is_string();
   }));
   EXPECT_THAT(receiver.output(), testing::Not(testing::HasSubstr("forged")));
+}
+
+TEST_F(WebhookPeers, EveryEventArrivesOnceWhenOnePeerCannotReachTheEndpoint) {
+  ASSERT_EQ(cluster.problem(), "");
+  std::mutex mutex;
+  std::multiset<std::string> ids;
+  const tests::LoopbackServer receiver([&](int socket, int) {
+    const std::string request = tests::read_until(socket, "}}}");
+    {
+      const std::lock_guard lock(mutex);
+      ids.insert(request.substr(request.find("msg_"), 36));
+    }
+    tests::write_all(socket, "HTTP/1.1 204 OK\r\nConnection: close\r\n\r\n");
+  });
+  const tests::LoopbackServer firewall([](int, int) {});  // Closes every connection.
+  const auto url_of = [](const tests::LoopbackServer& server) {
+    return "http://127.0.0.1:" + std::to_string(server.port()) + "/";
+  };
+  const auto delivered = [&] {
+    long sum = 0;
+    for (int peer = 1; peer <= 3; ++peer) sum += counter(peer, "webhooks_delivered");
+    return sum;
+  };
+  ASSERT_NO_FATAL_FAILURE(configure(url_of(receiver)));
+  for (const char* text : {"declare Checkout is down", "add first", "resolve"}) {
+    cluster.send(1, {.text = text});
+  }
+  ASSERT_TRUE(tests::poll_until([&] { return delivered() == 1; })) << cluster.evidence();
+  int owner = 1;
+  while (counter(owner, "webhooks_delivered") == 0) ++owner;
+
+  ASSERT_NO_FATAL_FAILURE(configure(url_of(receiver), owner, url_of(firewall)));
+  ASSERT_TRUE(tests::poll_until([&] {
+    const auto listed = cluster.peers().admin(owner).ask("GET", "/api/v1/webhooks").value();
+    return listed["webhooks"][0]["host"] == "127.0.0.1:" + std::to_string(firewall.port());
+  }));
+  for (int i = 0; i < 9; ++i) cluster.send(1 + i % 3, {.text = "add task " + std::to_string(i)});
+  ASSERT_TRUE(tests::poll_until([&] { return delivered() == 10; })) << cluster.evidence();
+  ASSERT_EQ(cluster.settle(), "");
+  EXPECT_GT(counter(owner, "webhook_attempts_failed"), 0);
+  EXPECT_EQ(counter(owner, "webhooks_delivered"), 1);
+  const std::lock_guard lock(mutex);
+  EXPECT_EQ(ids.size(), 10U);
+  EXPECT_EQ(std::set(ids.begin(), ids.end()).size(), 10U);
 }
 
 }  // namespace

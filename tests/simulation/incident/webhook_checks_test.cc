@@ -26,6 +26,20 @@ options nodes=3 incidents=1 webhooks=2 length_us=60000000
   EXPECT_EQ(run(plan, {}).failure.value_or(Failure{}).detail, "");
 }
 
+TEST(WebhookRun, DeliversEveryEventOnceWhereANodeCannotReachAnEndpoint) {
+  // An owner is cut off from a quarter of the 16 endpoints, on average.
+  for (const char* seed : {"1", "2", "3", "4"}) {
+    const Plan plan =
+        parse_plan(std::string("options nodes=2 incidents=1 webhooks=4 length_us=20000000 seed=") +
+                   seed + R"plan(
+0:05.000000 incident user=UI1 channel=CI1 to=a text=/ir declare Outage k1x sev 3
+0:15.000000 incident user=UI1 channel=CI1 to=b text=/ir resolve
+)plan")
+            .value();
+    EXPECT_EQ(run(plan, {}).failure.value_or(Failure{}).detail, "") << seed;
+  }
+}
+
 TEST(WebhookChecks, NoticeALostEventASecondIdAndARepeat) {
   const slack::incident::Activity activity{{1, 2}, kRunBegins, "U1", {}, {}, {{.task = "t"}}};
   const crdt::Record record = slack::incident::activity_record("channel/T1/C1", activity);
@@ -52,7 +66,8 @@ TEST(WebhookChecks, NoticeALostEventASecondIdAndARepeat) {
   EXPECT_EQ(verdict({request("a", true), request("a", true, "u")}), "a webhook id names one event");
   EXPECT_EQ(verdict({request("a", true), request("a", true)}),
             "without faults no webhook is repeated");
-  EXPECT_EQ(verdict({request("a", true), request("a", true, "t", "12:00:01")}), "");
+  EXPECT_EQ(verdict({request("a", true), request("a", true, "t", "12:00:01")}),
+            "without faults no webhook is repeated");
 }
 
 }  // namespace

@@ -71,7 +71,8 @@ struct Site {
   Receiver hook{cluster};
 };
 
-std::function<void(std::size_t, node::ReplicaConfig&)> with_limits(slack::webhooks::Limits limits) {
+std::function<void(std::size_t, node::ReplicaConfig&)> with_limits(
+    slack::work::OutboxPolicy limits) {
   return [limits](std::size_t, node::ReplicaConfig& config) {
     config.make_features = [limits, endpoints = config.app.webhooks] {
       slack::Features features;
@@ -137,6 +138,22 @@ TEST(Webhooks, AnotherPeerRepeatsTheIdWhenTheOwnerDiesBeforeTheAnswer) {
   EXPECT_EQ(site.hook.requests[1].id, site.hook.requests[2].id);
   EXPECT_NE(site.hook.requests[2].peer, owner);
   EXPECT_THAT(site.hook.accepted(), ElementsAre("task.added first", "task.added second"));
+}
+
+TEST(Webhooks, ThePeerAfterAnOwnerThatCannotReachTheEndpointSendsEachEventOnce) {
+  Site site;
+  const std::size_t owner = site.find_owner();
+  site.hook.answer = [owner](const Received& request) {
+    return request.peer == owner ? HttpResult{.error = "no route to host"} : HttpResult{204};
+  };
+  site.ir("add second");
+  site.hook.run(2s);
+  site.ir("add third", owner);
+  EXPECT_THAT(site.hook.accepted(),
+              ElementsAre("task.added first", "task.added second", "task.added third"));
+  site.hook.run(3min);
+  EXPECT_EQ(site.hook.requests.size(), 4U);
+  EXPECT_EQ(site.hook.listing(owner)[0]["last_failure"], nullptr);
 }
 
 TEST(Webhooks, EachSideOfAPartitionSendsItsOwnEventsAndHealingRepeatsNone) {

@@ -1,0 +1,61 @@
+#include "slack/fake/context.h"
+
+#include <algorithm>
+#include <cstdlib>
+
+#include "crdt/document/context_hash.h"
+
+namespace slack::fake {
+
+crdt::Result<const crdt::Document*> Context::document(const std::string& key) {
+  if (borrowed.second != nullptr && borrowed.first == key) return borrowed.second;
+  const auto found = documents.find(key);
+  const crdt::Document* stored = found == documents.end() ? &empty_ : &found->second;
+  return stored;
+}
+
+std::vector<std::string> Context::document_keys(std::string_view prefix, std::string_view after,
+                                                std::size_t count) {
+  std::vector<std::string> keys;
+  for (const auto& [key, stored] : documents) {
+    if (key.starts_with(prefix) && key > after && keys.size() < count) keys.push_back(key);
+  }
+  return keys;
+}
+
+crdt::Result<std::uint64_t> Context::version(const std::string& key) {
+  return crdt::context_hash(document(key).value()->context());
+}
+
+crdt::Result<std::optional<crdt::Bytes>> Context::record(crdt::BytesView key) {
+  const auto found = records.find(crdt::Bytes(key));
+  return found == records.end() ? std::nullopt : std::optional(found->second);
+}
+
+crdt::Result<void> Context::scan_records(crdt::BytesView prefix, crdt::BytesView first,
+                                         const RecordVisitor& visit) {
+  auto next = records.lower_bound(crdt::Bytes(std::max(prefix, first)));
+  while (next != records.end() && next->first.starts_with(prefix) &&
+         visit(next->first, next->second)) {
+    ++next;
+  }
+  return {};
+}
+
+crdt::LocalRows Context::local_rows() { std::abort(); }
+
+crdt::Result<crdt::Edit> Context::edit(const std::string& key, const RequestOrigin& origin) {
+  return crdt::Edit(**document(key), self, {origin.id, std::string(origin.user)},
+                    {origin.signed_at.time_since_epoch().count()},
+                    key == borrowed.first ? previous : crdt::VersionVector());
+}
+
+bool Context::commit(const crdt::Change& change) {
+  for (const auto& [key, delta] : change.deltas) {
+    if (key == borrowed.first || documents[key].apply(delta) == crdt::Applied::kGap) return false;
+  }
+  for (const crdt::Record& added : change.records) records.emplace(added.key, added.value);
+  return true;
+}
+
+}  // namespace slack::fake
