@@ -120,7 +120,7 @@ void decide_and_answer() {
   }
   bench::row("decide, render, records' bytes",
              microseconds_of([&](std::uint64_t i) { keep(channel.handle(commands[i % kAhead])); }),
-             "us", 6, "slack::handle; nothing is applied");
+             "us", 6, "the chat feature; nothing is applied");
   constexpr std::uint64_t kChannels = 200;
   constexpr std::uint64_t kMarks = 300;  // Of the last hour, in each channel.
   std::vector<node::bench::Channel> channels;
@@ -138,7 +138,6 @@ void decide_and_answer() {
                keep(channels[i % kChannels].handle(changes[i % kAhead]));
              }),
              "us", 0, "300 handled marks each: little of it is in the processor's caches");
-  std::vector<slack::HandlerResult> results;
   std::vector<crdt::Delta> deltas;
   node::bench::Channel writer(7);
   writer.add_tasks(kTasks, 1'000'000);

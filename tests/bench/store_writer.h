@@ -8,7 +8,7 @@
 #include "node/disk/lmdb_store.h"
 #include "node/engine/write_behind.h"
 #include "node/state/records.h"
-#include "slack/incident/handler.h"
+#include "slack/fake/chat_host.h"
 #include "slack/incident/model/events.h"
 
 namespace bench {
@@ -37,11 +37,12 @@ class StoreWriter {
 
   // Handles a slash command, and returns the number of events that it has added.
   std::size_t run(slack::SlashCommand command) {
-    const std::string key = slack::document_key(command);
+    const std::string key = host_.key_of(command);
     command.id = crdt::request_id_of({key, std::to_string(repository_.head())});
-    const slack::HandlerResult result = slack::handle(
-        command, *repository_.document(key).value(),
-        {.now = command.signed_at, .self = repository_.run(), .event = repository_.head() + 1});
+    host_.context().clock.wall = command.signed_at;
+    host_.context().self = repository_.run();
+    const slack::fake::Served result =
+        host_.serve(command, *repository_.document(key).value(), repository_.head() + 1);
     const auto activity = slack::incident::decode_activity(result.activity).value();
     apply({{{key, result.delta.value()}},
            {slack::incident::activity_record(key, activity),
@@ -50,6 +51,7 @@ class StoreWriter {
   }
 
  private:
+  slack::fake::ChatHost host_;
   node::Config config_;
   std::unique_ptr<node::LmdbStore> lmdb_ =
       node::LmdbStore::open(

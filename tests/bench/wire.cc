@@ -81,7 +81,7 @@ void status_change() {
       }
     }
   }
-  const std::string key = slack::document_key(node::bench::channel_command("", 1));
+  const std::string key = slack::fake::ChatHost().key_of(node::bench::channel_command("", 1));
   // Each of the others has written since: three writers' entries travel.
   const auto by_second = [&](const std::string& text) {
     first.learn_from(second);
@@ -117,7 +117,7 @@ void costs() {
   bench::heading("what a push of it costs");
   Channel writer(1);
   writer.add_tasks(kTasks, 1'000'000);
-  const std::string key = slack::document_key(node::bench::channel_command("", 1));
+  const std::string key = slack::fake::ChatHost().key_of(node::bench::channel_command("", 1));
   std::vector<crdt::Change> changes;
   for (std::uint64_t i = 0; i < 1'024; ++i) {
     const std::string text =
@@ -189,8 +189,8 @@ void records() {
   Channel channel(1);
   channel.add_tasks(kTasks, 1'000'000);
   const slack::SlashCommand command = node::bench::channel_command("5 !done", 99);
-  const slack::HandlerResult result = channel.handle(command);
-  const crdt::Record timeline = node::timeline_record(slack::document_key(command),
+  const slack::fake::Served result = channel.handle(command);
+  const crdt::Record timeline = node::timeline_record(slack::fake::ChatHost().key_of(command),
                                                       command.signed_at, command.id, result.entry);
   const crdt::Record request =
       node::request_record(channel.self(), 1, {result.reply, result.detail});

@@ -2,10 +2,9 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/document/document.h"
+#include "slack/fake/chat_host.h"
 #include "slack/inbound/http.h"
 #include "slack/inbound/request.h"
-#include "slack/incident/handler.h"
-#include "slack/incident/model/click.h"
 #include "slack/json/json_reader.h"
 #include "tests/fuzz/target.h"
 
@@ -15,14 +14,11 @@ constexpr const char* kStamp = "1790000000";
 constexpr crdt::WallTime kNow{std::chrono::seconds(1'790'000'000)};
 
 // A document that the commands before this one have made.
-void handle(const slack::SlashCommand& command, crdt::Document& document, std::uint64_t event) {
-  slack::HandlerContext context;
-  context.self = {7};
-  context.previous = document.context();
-  context.now = kNow;
-  context.event = event;
-  const slack::HandlerResult result = slack::handle(command, document, std::move(context));
-  CHECK(slack::parse_json(result.reply));
+void serve_fuzzed(slack::fake::ChatHost& host, const slack::Request& request,
+                  crdt::Document& document, std::uint64_t event) {
+  host.context().previous = document.context();
+  const slack::fake::Served result = host.serve(request, document, event);
+  CHECK(result.reply.empty() || slack::parse_json(result.reply));
   if (!result.delta) return;
   CHECK(document.apply(*result.delta) == crdt::Applied::kApplied);
 }
@@ -31,6 +27,8 @@ void handle(const slack::SlashCommand& command, crdt::Document& document, std::u
 
 FUZZ_TARGET(slack) {
   slack::Verifier verifier("secret");
+  slack::fake::ChatHost host;
+  host.context().clock.wall = kNow;
   crdt::Document document;
   for (std::uint64_t event = 1; !bytes.empty(); ++event) {
     const std::uint8_t kind = fuzz::take_octet(bytes);
@@ -51,11 +49,6 @@ FUZZ_TARGET(slack) {
         {signature, 1},
         body};
     const slack::Request parsed = slack::read_http_request(request, verifier, kNow);
-    if (const auto* command = std::get_if<slack::SlashCommand>(&parsed)) {
-      handle(*command, document, event);
-    }
-    if (const auto* press = std::get_if<slack::ButtonPress>(&parsed)) {
-      if (slack::incident::decode_seen(press->block_id)) handle(press->command, document, event);
-    }
+    if (slack::command_in(parsed) != nullptr) serve_fuzzed(host, parsed, document, event);
   }
 }

@@ -85,7 +85,7 @@ bool may_include(std::string_view path, std::string_view header) {
   if (between_features && feature_of(path) != feature_of(header)) return false;
   if (between_features && header.ends_with("/scope.h")) return true;
   if (path.starts_with("node/") && header.starts_with("slack/fake/")) {
-    return path.starts_with("node/demo/");
+    return path.starts_with("node/demo/") || path.starts_with("node/bench/");
   }
   // The simulator replaces the node's I/O. Only its disks may use the real store, and only its
   // program may start processes.

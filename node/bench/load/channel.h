@@ -2,12 +2,13 @@
 // store: what benchmarks fill stores with, and measure.
 #pragma once
 
+#include <memory>
 #include <string>
 
 #include "crdt/base/check.h"
 #include "crdt/document/document.h"
 #include "crdt/repository/repository.h"
-#include "slack/incident/handler.h"
+#include "slack/fake/chat_host.h"
 
 namespace node::bench {
 
@@ -36,20 +37,20 @@ class Channel {
   crdt::ReplicaId self() const { return self_; }
 
   // What `/ir text` comes to here; nothing is changed yet.
-  slack::HandlerResult handle(const std::string& text, std::uint64_t trigger) const {
+  slack::fake::Served handle(const std::string& text, std::uint64_t trigger) const {
     return handle(channel_command(text, trigger));
   }
-  slack::HandlerResult handle(const slack::SlashCommand& command) const {
-    slack::HandlerContext context;
+  slack::fake::Served handle(const slack::SlashCommand& command) const {
+    slack::fake::Context& context = host_->context();
     context.self = self_;
     context.previous = previous_;
-    context.now = kChannelNow;
-    return slack::handle(command, document_, context);
+    context.clock.wall = kChannelNow;
+    return host_->serve(command, document_);
   }
 
   // REQUIRES that the command changes something.
   crdt::Delta change(const std::string& text, std::uint64_t trigger) {
-    slack::HandlerResult result = handle(text, trigger);
+    slack::fake::Served result = handle(text, trigger);
     CHECK(result.delta.has_value());
     CHECK(document_.apply(*result.delta) == crdt::Applied::kApplied);
     previous_ = document_.context();
@@ -70,6 +71,7 @@ class Channel {
   }
 
  private:
+  std::shared_ptr<slack::fake::ChatHost> host_ = std::make_shared<slack::fake::ChatHost>();
   crdt::ReplicaId self_;
   crdt::Document document_;
   crdt::VersionVector previous_;

@@ -77,8 +77,9 @@ crdt::Result<void> fill_store(const BenchStore& store, std::uint64_t channels,
   repository.use((*lmdb)->begin());
   if (const auto opened = repository.open(); !opened) return opened;
   repository.begin_run(self);
+  const slack::fake::ChatHost host;
   for (std::uint64_t i = 0; i < channels; ++i) {
-    const std::string key = slack::document_key(channel_command("", 0, channel_of(i)));
+    const std::string key = host.key_of(channel_command("", 0, channel_of(i)));
     const auto merged = repository.merge(key, whole);
     if (!merged) return merged.error();
     if (i + 1 < channels && (i + 1) % kCommitChannels != 0) continue;
@@ -100,18 +101,18 @@ crdt::Result<std::uint64_t> change_store(const BenchStore& store, std::uint64_t 
     if (const auto opened = repository.open(); !opened) return opened;
     const crdt::ReplicaId self = draw_replica();
     repository.begin_run(self);
+    slack::fake::ChatHost host;
+    host.context().self = self;
+    host.context().clock.wall = kChannelNow;
     for (std::uint64_t i = 0; i < count; ++i) {
       const auto command =
           channel_command(round % 2 == 0 ? "5 !yellow" : "5 !green", 1'000'000 + round * count + i,
                           channel_of(i * channels / count));
-      const std::string key = slack::document_key(command);
+      const std::string key = host.key_of(command);
       const auto document = repository.document(key);
       if (!document) return document.error();
       const crdt::VersionVector before = (*document)->context();
-      slack::HandlerContext context;
-      context.self = self;
-      context.now = kChannelNow;
-      auto handled = slack::handle(command, **document, context);
+      auto handled = host.serve(command, **document);
       CHECK(handled.delta.has_value());
       const auto applied = repository.apply({{{key, std::move(*handled.delta)}}, {}});
       if (!applied) return applied.error();

@@ -10,8 +10,8 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "slack/fake/chat_host.h"
 #include "slack/inbound/http.h"
-#include "slack/incident/handler.h"
 #include "slack/text/form.h"
 
 namespace slack {
@@ -67,7 +67,7 @@ TEST(Request, ReadsASlashCommand) {
   EXPECT_EQ(command->user_name, "ann");
   EXPECT_EQ(command->signed_at, crdt::WallTime(std::chrono::seconds(kAt)));
   EXPECT_EQ(command->id, crdt::request_id_of({"A1", "T1", "13.37.ab"}));
-  EXPECT_EQ(document_key(*command), "channel/T1/C1");
+  EXPECT_EQ(fake::ChatHost().key_of(*command), "channel/T1/C1");
 }
 
 TEST(Request, BelongsToTheEnterpriseWhereTheWholeOfItInstalledTheApp) {
@@ -78,7 +78,7 @@ TEST(Request, BelongsToTheEnterpriseWhereTheWholeOfItInstalledTheApp) {
   const SlashCommand* command = std::get_if<SlashCommand>(&request);
   ASSERT_NE(command, nullptr);
   EXPECT_EQ(command->installation(), "E1");
-  EXPECT_EQ(document_key(*command), "channel/E1/C1");
+  EXPECT_EQ(fake::ChatHost().key_of(*command), "channel/E1/C1");
   EXPECT_EQ(command->id, crdt::request_id_of({"A1", "E1", "1"}));
 }
 

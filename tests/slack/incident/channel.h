@@ -5,13 +5,14 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "crdt/document/document.h"
 #include "crdt/document/edit.h"
-#include "slack/incident/handler.h"
+#include "slack/fake/chat_host.h"
 #include "slack/incident/model/tasks.h"
 
 namespace tests {
@@ -40,20 +41,36 @@ inline slack::SlashCommand request_of(const Typed& typed) {
   return command;
 }
 
+// Answers every scan with a channel's timeline, whose keys the tests do not keep.
+class TimelineContext final : public slack::fake::Context {
+ public:
+  explicit TimelineContext(const std::vector<crdt::Bytes>& timeline) : timeline_(timeline) {}
+
+  crdt::Result<void> scan_records(crdt::BytesView prefix, crdt::BytesView,
+                                  const slack::RecordVisitor& visit) override {
+    for (const crdt::Bytes& value : timeline_) {
+      if (!visit(prefix, value)) break;
+    }
+    return {};
+  }
+
+ private:
+  const std::vector<crdt::Bytes>& timeline_;
+};
+
 class Channel {
  public:
   explicit Channel(char letter) : Channel(letter, {static_cast<std::uint64_t>(letter)}) {}
   Channel(char letter, crdt::ReplicaId self) : letter_(letter), self_(self) {}
 
   // Handles the command here and applies what it changes. Keeps the delta for deliver().
-  slack::HandlerResult type(const Typed& typed) {
-    slack::HandlerContext context;
-    context.self = self_;
-    context.now = crdt::WallTime(std::chrono::seconds(typed.at));
-    context.letter = letter_;
-    context.split = split;
-    context.timeline = &timeline;
-    slack::HandlerResult result = slack::handle(request_of(typed), document, context);
+  slack::fake::Served type(const Typed& typed) {
+    auto context = std::make_unique<TimelineContext>(timeline);
+    context->self = self_;
+    context->clock.wall = crdt::WallTime(std::chrono::seconds(typed.at));
+    context->view = {.peers = split ? 2U : 1U, .letter = letter_};
+    slack::fake::Served result =
+        slack::fake::ChatHost(std::move(context)).serve(request_of(typed), document);
     if (result.delta) {
       EXPECT_EQ(document.apply(*result.delta), crdt::Applied::kApplied);
       deltas.push_back(*result.delta);
@@ -62,8 +79,8 @@ class Channel {
     return result;
   }
 
-  slack::HandlerResult type(const std::string& text, const std::string& user = "U1",
-                            std::int64_t at = 1'000'000) {
+  slack::fake::Served type(const std::string& text, const std::string& user = "U1",
+                           std::int64_t at = 1'000'000) {
     return type(Typed{text, user, at, ""});
   }
 

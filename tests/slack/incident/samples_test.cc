@@ -41,13 +41,13 @@ void expect_sample(const nlohmann::json& row) {
   constexpr std::int64_t kLater = 1'000'100;
   tests::Channel channel = sample_channel();
   tests::Channel expected = sample_channel();
-  const HandlerResult result = channel.type(row["text"].get<std::string>(), "U1", kLater);
+  const fake::Served result = channel.type(row["text"].get<std::string>(), "U1", kLater);
   EXPECT_TRUE(check_message(result.reply).has_value());
   if (row.contains("offers")) {
     EXPECT_THAT(offered_commands(result.reply),
                 testing::Contains(row["offers"].get<std::string>()));
   } else if (row.contains("refused")) {
-    const HandlerResult plain = expected.type(row["runs"][0].get<std::string>(), "U1", kLater);
+    const fake::Served plain = expected.type(row["runs"][0].get<std::string>(), "U1", kLater);
     EXPECT_EQ(nlohmann::json::parse(result.reply)["text"],
               nlohmann::json::parse(plain.reply)["text"]);
   } else {

@@ -105,7 +105,7 @@ TEST(Undo, AsksFirstDuringAPartition) {
   Channel a('a');
   a.type("add one");
   a.split = true;
-  const HandlerResult result = a.type("undo");
+  const fake::Served result = a.type("undo");
   EXPECT_FALSE(result.delta.has_value());
   EXPECT_THAT(result.reply, HasSubstr("Do you want to undo it?"));
 }

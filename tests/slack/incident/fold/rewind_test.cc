@@ -100,7 +100,7 @@ TEST(ActivityOrder, GivesTheSameSequenceInPiecesAsAtOnce) {
     tests::Typed typed{any_change(rng), "U1", 1000 + step / 3 - static_cast<int>(rng.below(9)),
                        std::to_string(step)};
     for (std::size_t side = rng.below(2); side < 2; ++side, typed.at += 2) {
-      const HandlerResult result = sides.at(side).type(typed);
+      const fake::Served result = sides.at(side).type(typed);
       if (!result.delta) continue;
       records.emplace(typed.at, result.entry);
       if (step % 7 != 0) records.emplace(typed.at, result.activity);
