@@ -6,10 +6,10 @@
 #include "slack/alerts/intake.h"
 #include "slack/alerts/reconcile.h"
 #include "slack/alerts/unmatched.h"
-#include "slack/incident/links/merge_queue.h"
+#include "slack/incident/links/links.h"
 #include "slack/incident/settings/store.h"
 #include "slack/incident/vocabulary/alert_source.h"
-#include "slack/work/key_scan.h"
+#include "slack/work/queue.h"
 
 namespace slack::alerts {
 namespace {
@@ -47,7 +47,10 @@ class AlertFeature final : public Feature {
             {"alerts_resolved", "Resolved alerts that were put on a timeline."}}};
   }
 
-  void start(FeatureContext& context) override { context_ = &context; }
+  void start(FeatureContext& context) override {
+    context_ = &context;
+    repairs_.emplace(context, work::QueuePolicy{.size_max = kRepairsWaitingMax});
+  }
 
   void serve(const RouteRequest& request, const Respond& respond) override {
     const auto payload = parse_payload(request.body);
@@ -71,7 +74,7 @@ class AlertFeature final : public Feature {
   }
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
-    if (repairs_.size() >= kRepairsWaitingMax) return false;
+    if (repairs_->full()) return false;
     if (!key.starts_with(kChannelKeyPrefix)) {
       schedule(std::string(key), row);
       return true;
@@ -87,20 +90,11 @@ class AlertFeature final : public Feature {
   }
 
   [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
-    std::optional<std::uint64_t> oldest;
-    for (const auto& [key, row] : repairs_) oldest = std::min(oldest.value_or(row), row);
-    return oldest;
+    return repairs_->oldest_row();
   }
 
-  // Does one repair at a time, so that requests do not wait.
-  std::optional<crdt::Instant> tick(FeatureContext& context) override {
-    const crdt::Instant now = context.now().steady;
-    if (!due_.empty() && due_.begin()->first <= now) {
-      const auto next = repairs_.extract(due_.extract(due_.begin()).mapped());
-      repair(next.key(), next.mapped());
-    }
-    if (due_.empty()) return std::nullopt;
-    return std::max<crdt::Instant>(due_.begin()->first, now + work::kSlicePause);
+  std::optional<crdt::Instant> tick(FeatureContext&) override {
+    return repairs_->run([this](const std::string& key) { repair(key); });
   }
 
  private:
@@ -115,16 +109,17 @@ class AlertFeature final : public Feature {
     return Rules{};
   }
 
-  // As in MergeQueue, the owner goes first, and the others normally find nothing left to do.
   void schedule(const std::string& key, std::uint64_t row) {
-    if (!repairs_.emplace(key, row).second) return;
+    if (repairs_->items().contains(key)) return;
+    repairs_->set_row(key, row);
     const bool waits = key != kUnmatchedKey && !context_->owns(key);
-    due_.emplace(context_->now().steady + (waits ? MergeQueue::kOwnerWait : work::kSlicePause),
-                 key);
+    repairs_->wait_until(key,
+                         context_->now().steady + (waits ? work::kOwnerWait : work::kSlicePause));
   }
 
-  void repair(const std::string& key, std::uint64_t row) {
+  void repair(const std::string& key) {
     if (key == kUnmatchedKey) {
+      const std::uint64_t row = repairs_->items().at(key).row.value();
       for (const std::string& group : groups_with_unmatched(*context_)) schedule(group, row);
     } else if (key.starts_with(kGroupKeyPrefix)) {
       reconcile_group(*context_, settings_.get(*context_), key);
@@ -135,8 +130,7 @@ class AlertFeature final : public Feature {
 
   FeatureContext* context_ = nullptr;
   SettingsCache settings_;
-  std::map<std::string, std::uint64_t> repairs_;   // By document key: the log row that asked.
-  std::multimap<crdt::Instant, std::string> due_;  // The same keys, by time.
+  std::optional<work::Queue<std::string>> repairs_;  // Document keys.
 };
 
 }  // namespace

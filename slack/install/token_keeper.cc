@@ -21,27 +21,33 @@ CallTarget refresh_target(const std::string& installation) {
 
 }  // namespace
 
+TokenKeeper::TokenKeeper(FeatureContext& context)
+    : context_(context),
+      tokens_(context),
+      queue_(context, {.items_per_pass = kTokensPerSlice,
+                       .owner_prefix = kTokenKeyPrefix,
+                       .gate = [&context](const work::Lane& lane) {
+                         return lane.method.empty()
+                                    ? context.now().steady
+                                    : context.next_call_at(refresh_target(lane.installation));
+                       }}) {}
+
 void TokenKeeper::changed(std::string_view key) {
   const auto account = Account::from_key(kTokenKeyPrefix, key);
   if (!account) return;
   // The bot's document records an uninstallation, which affects the users' tokens too.
   if (*account == account->bot()) scan_ = work::KeyScan(kTokenKeyPrefix);
-  schedule_.wait_until(*account, context_.now().steady);
+  queue_.wait_until(*account, context_.now().steady);
 }
 
 std::optional<crdt::Instant> TokenKeeper::tick() {
   const crdt::Instant now = context_.now().steady;
   for (const std::string& key : scan_.next(context_)) {
-    if (const auto account = Account::from_key(kTokenKeyPrefix, key)) examine(*account);
+    if (const auto account = Account::from_key(kTokenKeyPrefix, key))
+      queue_.wait_until(*account, now);
   }
-  const work::LaneGate gate = [this](const work::Lane& lane) { return opens_at(lane); };
-  for (int i = 0; i < kTokensPerSlice; ++i) {
-    const auto account = schedule_.next(now, gate);
-    if (!account) break;
-    examine(*account);
-  }
-  const auto deadline = scan_.done() ? schedule_.deadline(gate) : now;
-  return deadline ? std::max(*deadline, now + work::kSlicePause) : deadline;
+  const auto deadline = queue_.run([this](const Account& account) { examine(account); });
+  return scan_.done() ? deadline : now + work::kSlicePause;
 }
 
 Backlog TokenKeeper::backlog() const {
@@ -52,32 +58,21 @@ Backlog TokenKeeper::backlog() const {
   return backlog;
 }
 
-crdt::Instant TokenKeeper::opens_at(const work::Lane& lane) const {
-  const crdt::Instant now = context_.now().steady;
-  if (!context_.owns(std::string(kTokenKeyPrefix) + lane.installation))
-    return now + work::kPollEvery;
-  return lane.method.empty() ? now : context_.next_call_at(refresh_target(lane.installation));
-}
-
 bool TokenKeeper::enter(const Account& account, std::string_view method) {
-  const crdt::Instant now = context_.now().steady;
-  const work::Lane lane{account.installation, method};
-  if (opens_at(lane) <= now) return true;
   // Boards depend on the bot's token, so it goes first.
-  schedule_.wait_in(account, lane, account == account.bot() ? crdt::Instant::min() : now);
-  return false;
+  return queue_.enter(account, {account.installation, method},
+                      account == account.bot() ? crdt::Instant::min() : context_.now().steady);
 }
 
 void TokenKeeper::examine(const Account& account) {
   const crdt::Instant now = context_.now().steady;
-  schedule_.cancel(account);
   auto rotation = rotations_.extract(account);
   const auto state = tokens_.read(account);
-  if (rotation && rotation.mapped().calling) {
+  if (rotation && rotation.mapped().running) {
     rotations_.insert(std::move(rotation));
   } else if (!state) {
     rotations_[account].error = state.error().message;
-    schedule_.wait_until(account, now + kRecheckEvery);
+    queue_.wait_until(account, now + kRecheckEvery);
   } else if (!state->token) {
     if (state->stored && enter(account, {})) tokens_.erase(account);
   } else if (!state->token->refresh.empty() && context_.settings().oauth()) {
@@ -85,7 +80,7 @@ void TokenKeeper::examine(const Account& account) {
     // Two hours before expiry, for Slack's lifetime of twelve.
     const auto wait = token.expires - (token.expires - token.issued) / 6 - context_.slack_time();
     if (wait.count() > 0) {
-      return schedule_.wait_until(account, std::min(now + wait, now + kRecheckEvery));
+      return queue_.wait_until(account, std::min(now + wait, now + kRecheckEvery));
     }
     rotations_.insert(std::move(rotation));
     rotate(account, token);
@@ -98,12 +93,12 @@ void TokenKeeper::rotate(const Account& account, const OAuthToken& token) {
   // Ten minutes before expiry, for Slack's lifetime.
   const bool urgent = context_.slack_time() >= token.expires - (token.expires - token.issued) / 72;
   if (2 * cluster.reachable <= cluster.peers && !urgent) {
-    return schedule_.wait_until(account, now + kMinorityRecheck);
+    return queue_.wait_until(account, now + kMinorityRecheck);
   }
   if (!enter(account, kOAuthAccess)) return;
-  Rotation& rotation = rotations_[account];
-  if (rotation.retry_at > now) return schedule_.wait_until(account, rotation.retry_at);
-  rotation.calling = context_.call(
+  work::Attempts& rotation = rotations_[account];
+  if (!queue_.may_try(account, rotation)) return;
+  rotation.running = context_.call(
       refresh_target(account.installation),
       access_arguments(context_.settings(),
                        {{"grant_type", "refresh_token"}, {"refresh_token", token.refresh}}),
@@ -118,11 +113,10 @@ void TokenKeeper::rotated(const Account& account, const OAuthToken& old,
   OAuthToken token = read_token(response, time);
   if (token.access.empty()) token = read_token(child(response, "authed_user"), time);
   token.granted = old.granted;
-  schedule_.wait_until(account, now);
-  Rotation& rotation = rotations_[account];
-  rotation.calling = false;
+  queue_.wait_until(account, now);
+  work::Attempts& rotation = rotations_[account];
   // Also after a success, so that a wrong clock cannot cause a stream of rotations.
-  rotation.retry_at = now + work::backoff(++rotation.failures, kRotationBackoffMax);
+  rotation.fail(now, kRotationBackoffMax);
   if (!token.access.empty() && tokens_.renew(account, token)) {
     rotation.error.clear();
     return context_.count("oauth_refreshes");

@@ -10,28 +10,19 @@
 
 #include "slack/feature/backlog.h"
 #include "slack/feature/token_store.h"
-#include "slack/work/key_scan.h"
-#include "slack/work/schedule.h"
+#include "slack/work/queue.h"
 
 namespace slack::install {
 
 class TokenKeeper {
  public:
-  explicit TokenKeeper(FeatureContext& context) : context_(context), tokens_(context) {}
+  explicit TokenKeeper(FeatureContext& context);
 
   void changed(std::string_view key);
   [[nodiscard]] std::optional<crdt::Instant> tick();
   [[nodiscard]] Backlog backlog() const;
 
  private:
-  struct Rotation {
-    bool calling = false;
-    int failures = 0;
-    crdt::Instant retry_at = crdt::Instant::min();
-    std::string error;
-  };
-
-  [[nodiscard]] crdt::Instant opens_at(const work::Lane& lane) const;
   // Returns whether the lane is open. If not, the account waits in it.
   [[nodiscard]] bool enter(const Account& account, std::string_view method);
   void examine(const Account& account);
@@ -41,8 +32,8 @@ class TokenKeeper {
   FeatureContext& context_;
   TokenStore tokens_;
   work::KeyScan scan_{kTokenKeyPrefix};
-  work::Schedule<Account> schedule_;
-  std::map<Account, Rotation> rotations_;  // Those that have started and not yet succeeded.
+  work::Queue<Account> queue_;
+  std::map<Account, work::Attempts> rotations_;  // Those that have started and not yet succeeded.
 };
 
 }  // namespace slack::install

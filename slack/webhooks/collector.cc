@@ -7,7 +7,6 @@
 #include "slack/incident/model/incident.h"
 #include "slack/webhooks/follow_ups.h"
 #include "slack/webhooks/sender.h"
-#include "slack/work/key_scan.h"
 
 namespace slack::webhooks {
 namespace {
@@ -25,8 +24,7 @@ bool Collector::collect(std::string_view key, std::uint64_t row) {
   const auto covers = [&](const auto& type) { return type.second <= time; };
   const auto id = ChannelId::from_key(timeline_document(key));
   if (!id || std::ranges::none_of(pipeline_.subscription, covers)) return true;
-  if (pipeline_.outbox.deliveries().full() || reviews_.size() >= pipeline_.policy.waiting)
-    return false;
+  if (pipeline_.outbox.deliveries().full() || reviews_.full()) return false;
   const auto value = pipeline_.context.record(key);
   // The log reports a corrupt record again when it has been repaired.
   if (!value || !*value || !is_activity(**value)) return true;
@@ -51,49 +49,41 @@ void Collector::request_review(const ChannelId& id, const Activity& activity, st
   for (const Event& event : activity.events) {
     const bool declares = event.type == EventType::kDeclared;
     if (!declares && !(follow_ups && concerns_follow_ups(event.type))) continue;
-    Review& review = reviews_.try_emplace(id, Review{row}).first->second;
-    if (declares || event.type == EventType::kResolved) review.milestone = activity.time;
-    schedule_.wait_until(id, pipeline_.now() + kReviewDelay);
+    if (!reviews_.items().contains(id)) reviews_.set_row(id, row);
+    if (declares || event.type == EventType::kResolved) reviews_.at(id) = activity.time;
+    reviews_.wait_until(id, pipeline_.now() + kReviewDelay);
   }
 }
 
 std::optional<crdt::Instant> Collector::tick() {
-  if (reviews_.empty()) return std::nullopt;
-  const crdt::Instant now = pipeline_.now();
-  if (const auto id = schedule_.next(now, {})) {
-    schedule_.cancel(*id);
-    if (review(*id, reviews_.at(*id))) {
-      reviews_.erase(*id);
-    } else {
-      schedule_.wait_until(*id, now + work::kRepairWait);
-    }
-  }
-  const auto deadline = schedule_.deadline({});
-  return deadline ? std::optional(std::max(*deadline, now + work::kSlicePause)) : std::nullopt;
+  return reviews_.run([this](const ChannelId& id) {
+    if (!review(id)) reviews_.wait_until(id, pipeline_.now() + work::kRepairWait);
+  });
 }
 
-bool Collector::review(const ChannelId& id, const Review& review) {
+bool Collector::review(const ChannelId& id) {
+  const Milestone milestone = reviews_.at(id);
+  const std::uint64_t row = reviews_.items().at(id).row.value();
   const auto is_recent = [&](crdt::WallTime time) {
     return pipeline_.age_of(time) < pipeline_.policy.give_up_after;
   };
   const auto document = pipeline_.context.document(id.incident_key());
   if (!document || pipeline_.outbox.deliveries().full()) return false;
-  if (!admits(id, **document)) return !review.milestone || !is_recent(*review.milestone);
+  if (!admits(id, **document)) return !milestone || !is_recent(*milestone);
   // An incident whose phase was never set has no follow-ups.
   const Incident incident = read_incident(**document, id);
-  if (!review.milestone && incident.phase.shown == nullptr) return true;
+  if (!milestone && incident.phase.shown == nullptr) return true;
   // Without the incidents that were merged into this one: their messages keep their own ids.
   const auto history = load_history(pipeline_.context, id, crdt::Document());
   if (!history) return false;
   for (const Activity& activity : *history) {
-    if (review.milestone && !activity.command && is_recent(activity.time)) {
-      queue(messages_of(id, activity), review.row);
+    if (milestone && !activity.command && is_recent(activity.time)) {
+      queue(messages_of(id, activity), row);
     }
   }
   const auto created = pipeline_.subscription.find(kFollowUpCreated);
   const bool selected = created != pipeline_.subscription.end();
-  queue(follow_up_messages(id, *history, selected ? created->second : crdt::WallTime{}),
-        review.row);
+  queue(follow_up_messages(id, *history, selected ? created->second : crdt::WallTime{}), row);
   return true;
 }
 
@@ -106,11 +96,9 @@ void Collector::queue(std::vector<Message> messages, std::uint64_t row) {
 }
 
 std::optional<std::uint64_t> Collector::oldest_row() const {
-  std::optional<std::uint64_t> oldest = pipeline_.outbox.deliveries().oldest_row();
-  for (const auto& [id, review] : reviews_) {
-    oldest = std::min(oldest.value_or(review.row), review.row);
-  }
-  return oldest;
+  const auto waiting = pipeline_.outbox.deliveries().oldest_row();
+  const auto reviewed = reviews_.oldest_row();
+  return waiting && reviewed ? std::min(waiting, reviewed) : std::max(waiting, reviewed);
 }
 
 }  // namespace slack::webhooks

@@ -5,19 +5,19 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string_view>
 #include <vector>
 
 #include "slack/webhooks/pipeline.h"
-#include "slack/work/schedule.h"
+#include "slack/work/queue.h"
 
 namespace slack::webhooks {
 
 class Collector {
  public:
-  explicit Collector(Pipeline& pipeline) : pipeline_(pipeline) {}
+  explicit Collector(Pipeline& pipeline)
+      : pipeline_(pipeline), reviews_(pipeline.context, {.size_max = pipeline.policy.waiting}) {}
 
   // `key` is that of an incident's timeline record. Returns false to get it again later.
   bool collect(std::string_view key, std::uint64_t row);
@@ -27,22 +27,18 @@ class Collector {
   [[nodiscard]] std::optional<std::uint64_t> oldest_row() const;
 
  private:
-  struct Review {
-    std::uint64_t row = 0;
-    // The time of a declaration or resolution, which may have arrived before its document.
-    std::optional<crdt::WallTime> milestone{};
-  };
+  // The time of a declaration or resolution, which may have arrived before its document.
+  using Milestone = std::optional<crdt::WallTime>;
 
   void request_review(const ChannelId& id, const Activity& activity, std::uint64_t row);
   // Returns false if the review has to be repeated.
-  [[nodiscard]] bool review(const ChannelId& id, const Review& review);
+  [[nodiscard]] bool review(const ChannelId& id);
   // Whether the endpoint may ever get the events of this document.
   [[nodiscard]] bool admits(const ChannelId& id, const crdt::Document& document) const;
   void queue(std::vector<Message> messages, std::uint64_t row);
 
   Pipeline& pipeline_;
-  std::map<ChannelId, Review> reviews_;
-  work::Schedule<ChannelId> schedule_;
+  work::Queue<ChannelId, Milestone> reviews_;
 };
 
 }  // namespace slack::webhooks

@@ -3,6 +3,9 @@
 
 #include <algorithm>
 #include <chrono>
+#include <string>
+
+#include "crdt/base/instant.h"
 
 namespace slack::work {
 
@@ -11,5 +14,20 @@ namespace slack::work {
   constexpr int kDoublingsMax = 20;  // Prevents overflow.
   return std::min(std::chrono::seconds(1 << std::min(failures, kDoublingsMax)), longest);
 }
+
+// The state of an operation that is repeated after a failure.
+struct Attempts {
+  bool running = false;
+  int failures = 0;
+  crdt::Instant retry_at = crdt::Instant::min();
+  std::string error{};  // Of the last failure.
+
+  // Returns the number of consecutive failures.
+  int fail(crdt::Instant now, std::chrono::seconds longest = std::chrono::minutes(1)) {
+    running = false;
+    retry_at = now + backoff(++failures, longest);
+    return failures;
+  }
+};
 
 }  // namespace slack::work

@@ -65,6 +65,7 @@ class Schedule {
     }
   }
 
+  [[nodiscard]] bool contains(const Item& item) const { return waits_.contains(item); }
   [[nodiscard]] bool waits_in(const Item& item, const Lane& lane) const {
     const auto found = waits_.find(item);
     return found != waits_.end() && found->second.positions.contains(lane);

@@ -1,12 +1,11 @@
 #include "slack/chat/board/feature.h"
 
 #include <algorithm>
-#include <map>
+#include <optional>
 
-#include "crdt/base/deadline.h"
 #include "slack/chat/board/board.h"
 #include "slack/chat/board/step_timers.h"
-#include "slack/work/schedule.h"
+#include "slack/work/queue.h"
 
 namespace slack::chat {
 namespace {
@@ -31,7 +30,6 @@ struct PendingChannel {
   ChannelBoard board;
   StepTimers timers;
   Instant queued_at;
-  std::uint64_t row = 0;               // The newest log row that touched the channel.
   bool has_steps = true;               // False if it only waits for a partition to end.
   std::vector<BoardFailure> failures;  // Of its pending steps.
 };
@@ -42,11 +40,9 @@ bool is_urgent(const BoardStep& step, const BoardRecord& record) {
 }
 
 // The lane with no method opens when the cluster is not partitioned.
-Instant opens_at(FeatureContext& context, const work::Lane& lane) {
+Instant board_lane_opens_at(FeatureContext& context, const work::Lane& lane) {
   const Instant now = context.now().steady;
   if (lane.method.empty()) return context.cluster().partitioned() ? now + work::kPollEvery : now;
-  if (!context.owns(std::string(kBoardKeyPrefix) + lane.installation))
-    return now + work::kPollEvery;
   return context.next_call_at({lane.installation, lane.method});
 }
 
@@ -68,49 +64,48 @@ class BoardFeature final : public Feature {
             .predates_announcements = true};
   }
 
+  void start(FeatureContext& context) override {
+    const auto gate = [&context](const work::Lane& lane) {
+      return board_lane_opens_at(context, lane);
+    };
+    channels_.emplace(context, work::QueuePolicy{.items_per_pass = kChannelsPerPass,
+                                                 .pause = kPassPause,
+                                                 .rests = true,
+                                                 .size_max = channels_max_,
+                                                 .owner_prefix = kBoardKeyPrefix,
+                                                 .gate = gate});
+  }
+
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
     const auto id = ChannelId::from_key(key);
     if (!id) return true;
-    if (channels_.size() >= channels_max_ && !channels_.contains(*id)) return false;
+    if (!channels_->admits(*id)) return false;
     const Instant now = context.now().steady;
-    PendingChannel& channel = channels_.try_emplace(*id, *id, settings_, now).first->second;
-    channel.row = row;
+    PendingChannel& channel = channels_->add(*id, *id, settings_, now);
+    channels_->set_row(*id, row);
     if (key.starts_with(kChannelKeyPrefix)) {
       channel.timers.tasks_changed();
       // A queued call draws the newest state when its turn comes.
       for (const std::string_view method : {kUpdateMessage, kPostMessage}) {
-        if (schedule_.waits_in(*id, {channel.board.address().installation, method})) return true;
+        if (channels_->waits_in(*id, {channel.board.address().installation, method})) return true;
       }
     }
-    if (!channel.board.calling()) examine_at(*id, now + kCoalesce);
+    if (!channel.board.calling()) channels_->wait_until(*id, now + kCoalesce);
     return true;
   }
 
   [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
-    std::optional<std::uint64_t> oldest;
-    for (const auto& [id, channel] : channels_) {
-      oldest = std::min(oldest.value_or(channel.row), channel.row);
-    }
-    return oldest;
+    return channels_->oldest_row();
   }
 
   std::optional<Instant> tick(FeatureContext& context) override {
-    const Instant now = context.now().steady;
-    if (!pass_at_ || *pass_at_ > now) return pass_at_;
-    const work::LaneGate gate = [&](const work::Lane& lane) { return opens_at(context, lane); };
-    for (int i = 0; i < kChannelsPerPass; ++i) {
-      const auto id = schedule_.next(now, gate);
-      if (!id) break;
-      examine(context, *id);
-    }
-    pass_at_ = schedule_.deadline(gate);
-    if (pass_at_) pass_at_ = std::max(*pass_at_, now + kPassPause);
-    return pass_at_;
+    return channels_->run([&](const ChannelId& id) { examine(context, id); });
   }
 
   [[nodiscard]] Backlog backlog() const override {
     Backlog backlog;
-    for (const auto& [id, channel] : channels_) {
+    for (const auto& [id, item] : channels_->items()) {
+      const PendingChannel& channel = item.state;
       if (channel.has_steps) ++backlog.waiting;
       const ChannelId& address = channel.board.address();
       for (const BoardFailure& failure : channel.failures) {
@@ -128,14 +123,9 @@ class BoardFeature final : public Feature {
   }
 
  private:
-  void examine_at(const ChannelId& id, Instant time) {
-    schedule_.wait_until(id, time);
-    keep_earliest(pass_at_, time);
-  }
-
   void completed(FeatureContext& context, const ChannelId& id, const ApiOutcome& outcome) {
     const Instant now = context.now().steady;
-    PendingChannel& channel = channels_.at(id);
+    PendingChannel& channel = channels_->at(id);
     const std::string_view method = channel.board.finish(context, outcome);
     if (outcome.verdict == ApiVerdict::kDone) {
       channel.timers.succeeded(method);
@@ -143,16 +133,15 @@ class BoardFeature final : public Feature {
       channel.timers.failed(now, method, outcome.verdict);
     }
     channel.queued_at = now;
-    examine_at(id, now);
+    channels_->wait_until(id, now);
   }
 
   // Starts the channel's first possible step, or schedules the channel, or forgets it.
   void examine(FeatureContext& context, const ChannelId& id) {
     const Instant now = context.now().steady;
-    PendingChannel& channel = channels_.at(id);
-    schedule_.cancel(id);
+    PendingChannel& channel = channels_->at(id);
     const auto state = channel.board.read(context);
-    if (!state) return schedule_.wait_until(id, now + work::kRepairWait);
+    if (!state) return channels_->wait_until(id, now + work::kRepairWait);
     const BoardRecord& record = state->record;
     const std::vector<BoardStep> steps = pending_steps(record, state->goal);
     channel.timers.observe(now, steps);
@@ -173,51 +162,41 @@ class BoardFeature final : public Feature {
     const bool warns = state->goal.partitioned && record.shown && record.shown->split;
     // Work that can wait indefinitely must not fill the table and block new changes.
     const bool yields =
-        channels_.size() > channels_max_ / 4 * 3 &&
+        channels_->size() > channels_max_ / 4 * 3 &&
         std::ranges::none_of(steps, [&](auto& step) { return is_urgent(step, record); });
-    if (yields || (steps.empty() && !warns)) {
-      schedule_.cancel(id);
-      channels_.erase(id);
-      return;
-    }
-    if (warns) schedule_.wait_in(id, work::Lane{}, channel.queued_at);
-    schedule_.wait_until(id, now + kReexamineEvery);
+    if (yields || (steps.empty() && !warns)) return channels_->cancel(id);
+    if (warns) channels_->wait_in(id, work::Lane{}, channel.queued_at);
+    channels_->wait_until(id, now + kReexamineEvery);
   }
 
   // Returns whether the step can start now. If not, schedules the channel for when it can.
   bool may_start_or_wait(FeatureContext& context, const ChannelId& id, const BoardRecord& record,
                          const BoardStep& step) {
     const Instant now = context.now().steady;
-    const PendingChannel& channel = channels_.at(id);
+    const PendingChannel& channel = channels_->at(id);
     const work::Lane lane{channel.board.address().installation, step.method()};
     Instant at = channel.timers.ready_at(step);
-    if (at <= now && opens_at(context, lane) > now) {
-      const bool refused = record.failures.contains(lane.method);
-      schedule_.wait_in(id, lane, refused ? channel.queued_at + kRetryPenalty : channel.queued_at);
-      return false;
-    }
+    const bool refused = record.failures.contains(lane.method);
+    const Instant position = refused ? channel.queued_at + kRetryPenalty : channel.queued_at;
+    if (at <= now && !channels_->enter(id, lane, position)) return false;
     if (at <= now) at = context.next_call_at(channel.board.target(step));
-    if (at > now) schedule_.wait_until(id, at);
-    return at <= now;
+    return channels_->reached(id, at);
   }
 
   void start_step(FeatureContext& context, const ChannelId& id, const BoardState& state,
                   const BoardStep& step) {
-    schedule_.cancel(id);
+    channels_->cancel(id);
     const auto done = [this, &context, id](const auto& outcome) {
       completed(context, id, outcome);
     };
-    if (!channels_.at(id).board.start(context, state, step, done)) {
-      schedule_.wait_until(id, context.now().steady + kCoalesce);
-    }
+    if (channels_->at(id).board.start(context, state, step, done))
+      return channels_->wait_for_answer(id);
+    channels_->wait_until(id, context.now().steady + kCoalesce);
   }
 
   std::size_t channels_max_;
   SettingsCache settings_;
-  // Invariant: each channel is either in schedule_ or waiting for a response.
-  std::map<ChannelId, PendingChannel> channels_;
-  work::Schedule<ChannelId> schedule_;
-  std::optional<Instant> pass_at_;
+  std::optional<work::Queue<ChannelId, PendingChannel>> channels_;
 };
 
 }  // namespace

@@ -1,7 +1,6 @@
 #include "slack/chat/notify/feature.h"
 
-#include <algorithm>
-#include <map>
+#include <optional>
 
 #include "slack/chat/notify/notices.h"
 #include "slack/chat/notify/watched.h"
@@ -43,6 +42,13 @@ class NoticeFeature final : public Feature {
   void start(FeatureContext& context) override {
     context_ = &context;
     shared_->calls_slack = true;
+    shared_->merges.emplace(context, work::QueuePolicy{});
+    // All of a workspace's calls share their rate limits, so notices have the same owner as boards.
+    incidents_.emplace(context, work::QueuePolicy{.items_per_pass = kIncidentsPerPass,
+                                                  .pause = kPauseBetweenPasses,
+                                                  .rests = true,
+                                                  .size_max = limits_.incidents,
+                                                  .owner_prefix = kBoardKeyPrefix});
   }
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
@@ -50,12 +56,11 @@ class NoticeFeature final : public Feature {
     if (key.starts_with(kLinkKeyPrefix)) {
       const std::string channel(key.substr(kLinkKeyPrefix.size()));
       link_stray_incidents(context, channel);
-      shared_->merges.add(context, channel);
+      request_merge(context, *shared_, channel);
       return true;
     }
     if (key.starts_with(kSettingsDocument)) {
       scanned_until_ = "";  // Reminders, announcements and statuses may all have changed.
-      pass_at_ = context.now().steady;
       return true;
     }
     const auto id = ChannelId::from_key(key);
@@ -66,56 +71,35 @@ class NoticeFeature final : public Feature {
   }
 
   [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
-    std::optional<std::uint64_t> oldest;
-    for (const auto& [id, incident] : incidents_) {
-      const auto row = incident.oldest_pending_row();
-      if (row) oldest = std::min(oldest.value_or(*row), *row);
-    }
-    return oldest;
+    return incidents_->oldest_row();
   }
 
   std::optional<crdt::Instant> tick(FeatureContext& context) override {
-    std::optional<crdt::Instant> deadline = run_pass(context);
-    keep_earliest(deadline, shared_->merges.tick(context));
+    const crdt::Instant now = context.now().steady;
+    if (!scan_at_) scan_at_ = now + kScanDelay;
+    if (scanned_until_ && now >= *scan_at_) {
+      scan();
+      scan_at_ = now + kPauseBetweenPasses;
+    }
+    auto deadline = incidents_->run([this](const ChannelId& id) { examine(id); });
+    const auto merge = [&](const std::string& channel) { merge_linked(context, channel); };
+    keep_earliest(deadline, shared_->merges->run(merge));
+    if (scanned_until_) keep_earliest(deadline, *scan_at_);
     return deadline;
   }
 
   [[nodiscard]] Backlog backlog() const override {
     Backlog backlog;
-    for (const auto& [id, incident] : incidents_) incident.add_to(backlog);
+    for (const auto& [id, item] : incidents_->items()) item.state.add_to(backlog);
     return backlog;
   }
 
  private:
-  std::optional<crdt::Instant> run_pass(FeatureContext& context) {
-    const crdt::Instant now = context.now().steady;
-    if (!pass_at_ || *pass_at_ > now) return pass_at_;
-    const work::LaneGate gate = [&](const work::Lane& lane) {
-      return lane_opens_at(context, lane);
-    };
-    for (int i = 0; i < kIncidentsPerPass; ++i) {
-      const auto id = schedule_.next(now, gate);
-      if (!id) break;
-      examine(*id);
-    }
-    if (!scan_at_) scan_at_ = now + kScanDelay;
-    if (scanned_until_ && now >= *scan_at_) scan();
-    pass_at_ = schedule_.deadline(gate);
-    if (scanned_until_) keep_earliest(pass_at_, *scan_at_);
-    if (pass_at_) pass_at_ = std::max(*pass_at_, now + kPauseBetweenPasses);
-    return pass_at_;
-  }
-
-  void examine_at(const ChannelId& id, crdt::Instant time) {
-    schedule_.wait_until(id, time);
-    keep_earliest(pass_at_, time);
-  }
-
   // Schedules the incident. Returns nullptr if too many are being watched.
   WatchedIncident* watch(const ChannelId& id) {
-    if (incidents_.size() >= limits_.incidents && !incidents_.contains(id)) return nullptr;
-    WatchedIncident& incident = incidents_.try_emplace(id, *context_, *shared_, id).first->second;
-    if (!incident.calling()) examine_at(id, context_->now().steady + kGatherFor);
+    if (!incidents_->admits(id)) return nullptr;
+    WatchedIncident& incident = incidents_->add(id, *context_, *shared_, id);
+    if (!incident.calling()) incidents_->wait_until(id, context_->now().steady + kGatherFor);
     return &incident;
   }
 
@@ -142,13 +126,13 @@ class NoticeFeature final : public Feature {
   }
 
   void examine(const ChannelId& id) {
-    schedule_.cancel(id);
-    WatchedIncident& incident = incidents_.at(id);
-    const auto waits = incident.examine([this, id] { examine_at(id, context_->now().steady); });
-    if (incident.calling()) return;
-    if (waits.time) schedule_.wait_until(id, *waits.time);
-    for (const work::Lane& lane : waits.lanes) schedule_.wait_in(id, lane, incident.queued_at());
-    if (!waits.time && waits.lanes.empty()) incidents_.erase(id);
+    WatchedIncident& incident = incidents_->at(id);
+    const auto waits =
+        incident.examine([this](const work::Lane& lane) { return incidents_->opens_at(lane); },
+                         [this, id] { incidents_->wait_until(id, context_->now().steady); });
+    if (incident.calling()) return incidents_->wait_for_answer(id);
+    if (waits.time) incidents_->wait_until(id, *waits.time);
+    for (const work::Lane& lane : waits.lanes) incidents_->wait_in(id, lane, incident.queued_at());
   }
 
   // Fills the directory, and finds the open incidents, whose reminders need no change to come due.
@@ -170,12 +154,9 @@ class NoticeFeature final : public Feature {
   std::shared_ptr<Shared> shared_;
   NoticeLimits limits_;
   FeatureContext* context_ = nullptr;
-  // Invariant: each incident is either in schedule_ or waiting for a response.
-  std::map<ChannelId, WatchedIncident> incidents_;
-  work::Schedule<ChannelId> schedule_;
+  std::optional<work::Queue<ChannelId, WatchedIncident>> incidents_;
   std::optional<std::string> scanned_until_ = "";  // The last key read. Absent after the scan.
   std::optional<crdt::Instant> scan_at_;
-  std::optional<crdt::Instant> pass_at_ = crdt::Instant::min();
 };
 
 }  // namespace

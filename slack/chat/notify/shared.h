@@ -9,9 +9,10 @@
 
 #include "slack/chat/scope.h"
 #include "slack/incident/fold/stats_source.h"
-#include "slack/incident/links/merge_queue.h"
+#include "slack/incident/links/links.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/settings/store.h"
+#include "slack/work/queue.h"
 
 namespace slack::chat {
 
@@ -55,7 +56,7 @@ struct Shared {
   SettingsCache settings;
   Directory directory;
   Visibility visibility;
-  MergeQueue merges;
+  std::optional<work::Queue<std::string>> merges;  // Channels. The notice feature runs it.
   StatsSource* stats = nullptr;  // Owned by the model feature, if this replica runs it.
 };
 

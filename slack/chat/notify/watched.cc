@@ -18,15 +18,11 @@ constexpr std::chrono::seconds kRefusalRetryMax{300};  // A refusal usually need
 // Work that waits for its owner can also expire.
 constexpr std::chrono::minutes kReviewEvery{1};
 
-std::string owner_key(const std::string& installation) {
-  return std::string(kBoardKeyPrefix) + installation;
-}
-
 }  // namespace
 
-crdt::Instant lane_opens_at(FeatureContext& context, const work::Lane& lane) {
-  if (!context.owns(owner_key(lane.installation))) return context.now().steady + work::kPollEvery;
-  return context.next_call_at({lane.installation, lane.method});
+void request_merge(FeatureContext& context, Shared& shared, const std::string& channel) {
+  if (context.owns(std::string(kLinkKeyPrefix) + channel)) return merge_linked(context, channel);
+  shared.merges->wait_until(channel, context.now().steady + work::kOwnerWait);
 }
 
 void WatchedIncident::changed(std::uint64_t row, bool incident_document) {
@@ -41,11 +37,12 @@ void WatchedIncident::forward_merged_changes() {
   if (!document) return;
   const Incident incident = read_incident(**document, handle_.id);
   if (incident.merged_into && incident.channel) {
-    handle_.shared.merges.add(context, incident.channel->channel);
+    request_merge(context, handle_.shared, incident.channel->channel);
   }
 }
 
-WatchedIncident::Waits WatchedIncident::examine(const std::function<void()>& on_done) {
+WatchedIncident::Waits WatchedIncident::examine(const work::LaneGate& opens_at,
+                                                const std::function<void()>& on_done) {
   FeatureContext& context = handle_.context;
   if (document_changed_) {
     link_stray_incidents(context, handle_.id.channel);
@@ -82,7 +79,7 @@ WatchedIncident::Waits WatchedIncident::examine(const std::function<void()>& on_
                !memory_.activities.empty();
   if (has_steps_) turn.reached(turn.steady() + kReviewEvery);
   if (!has_steps_) row_ = 0;
-  return start_first(turn, on_done);
+  return start_first(turn, opens_at, on_done);
 }
 
 void WatchedIncident::react_to(const Turn& turn) {
@@ -95,7 +92,7 @@ void WatchedIncident::react_to(const Turn& turn) {
   if (std::exchange(was_absent_, absent) && !absent) failures_.clear();
 }
 
-WatchedIncident::Waits WatchedIncident::start_first(Turn& turn,
+WatchedIncident::Waits WatchedIncident::start_first(Turn& turn, const work::LaneGate& opens_at,
                                                     const std::function<void()>& on_done) {
   FeatureContext& context = handle_.context;
   Waits waits;
@@ -103,7 +100,7 @@ WatchedIncident::Waits WatchedIncident::start_first(Turn& turn,
     const auto failure = failures_.find(step.name);
     if (failure != failures_.end() && !turn.reached(failure->second.retry_at)) continue;
     const work::Lane lane{step.target.installation, step.target.method};
-    if (lane_opens_at(context, lane) > turn.steady()) {
+    if (opens_at(lane) > turn.steady()) {
       waits.lanes.push_back(lane);
       continue;
     }

@@ -12,9 +12,8 @@
 
 namespace slack::chat {
 
-// Returns when this peer may next call the lane's method. All of a workspace's calls share their
-// rate limits, so notices have the same owner as boards.
-[[nodiscard]] crdt::Instant lane_opens_at(FeatureContext& context, const work::Lane& lane);
+// Merges the channel's incidents: at once on the owner, and later on the other peers.
+void request_merge(FeatureContext& context, Shared& shared, const std::string& channel);
 
 class WatchedIncident {
  public:
@@ -33,7 +32,7 @@ class WatchedIncident {
   [[nodiscard]] Memory& memory() { return memory_; }
 
   // Starts a call if one is due and possible. `on_done` runs after it. REQUIRES !calling().
-  [[nodiscard]] Waits examine(const std::function<void()>& on_done);
+  [[nodiscard]] Waits examine(const work::LaneGate& opens_at, const std::function<void()>& on_done);
   [[nodiscard]] bool calling() const { return calling_; }
   // Its position in a lane: when it last had a turn at Slack.
   [[nodiscard]] crdt::Instant queued_at() const { return queued_at_; }
@@ -50,7 +49,8 @@ class WatchedIncident {
 
   void forward_merged_changes();
   void react_to(const Turn& turn);
-  [[nodiscard]] Waits start_first(Turn& turn, const std::function<void()>& on_done);
+  [[nodiscard]] Waits start_first(Turn& turn, const work::LaneGate& opens_at,
+                                  const std::function<void()>& on_done);
   void record_result(const std::string& step, const ApiOutcome& outcome);
 
   Memory memory_;

@@ -5,14 +5,12 @@
 #pragma once
 
 #include <map>
-#include <optional>
 #include <set>
 #include <string_view>
 
 #include "slack/feature/account.h"
 #include "slack/feature/context.h"
-#include "slack/work/backoff.h"
-#include "slack/work/schedule.h"
+#include "slack/work/queue.h"
 
 namespace slack::persona {
 
@@ -23,44 +21,24 @@ inline constexpr std::string_view kImportLane = "~3 import";
 inline constexpr std::string_view kOwnerLane = "~4 owner";  // Open whenever this peer is the owner.
 inline constexpr std::string_view kSweepLane = "~5 sweep";
 
-// The state of an operation that is repeated after a failure.
-struct Attempts {
-  bool running = false;
-  int failures = 0;
-  crdt::Instant retry_at = crdt::Instant::min();
-  std::string error{};  // Of the last failure.
+using work::Attempts;
 
-  // Returns the number of consecutive failures.
-  int fail(crdt::Instant now) {
-    running = false;
-    retry_at = now + work::backoff(++failures, std::chrono::minutes(1));
-    return failures;
-  }
-};
-
-class Agenda {
+class Agenda : public work::Queue<Account> {
  public:
-  explicit Agenda(FeatureContext& context) : context_(context) {}
-
-  [[nodiscard]] bool owns(const std::string& installation) const;
+  explicit Agenda(FeatureContext& context);
+  Agenda(const Agenda&) = delete;
+  Agenda& operator=(const Agenda&) = delete;
 
   // Has the user examined as soon as this peer is the owner.
   void wake(const Account& account, std::string_view lane = kOwnerLane);
-  // Each returns true if the condition holds, and otherwise has the user examined when it does.
-  [[nodiscard]] bool reached(const Account& account, crdt::Instant time);
-  [[nodiscard]] bool may_try(const Account& account, const Attempts& attempts);
-  // Users leave a lane in the order of `since`.
-  [[nodiscard]] bool enter(const Account& account, std::string_view lane, crdt::WallTime since);
   void wake_after(const Account& account, std::chrono::microseconds delay);
+  // See Queue::enter(). Users leave a lane in the order of `since`.
+  [[nodiscard]] bool enter(const Account& account, std::string_view lane, crdt::WallTime since);
 
   // A lane is closed while it is paused, or while as many users as it admits occupy it.
   void occupy(const Account& account, std::string_view lane);
   void vacate(const Account& account, std::string_view lane);
   void pause(const Account& account, std::string_view lane, std::chrono::microseconds time);
-
-  // Returns a user to examine now, and forgets what that user was waiting for.
-  [[nodiscard]] std::optional<Account> take();
-  [[nodiscard]] std::optional<crdt::Instant> deadline() const;
 
  private:
   struct Gate {
@@ -68,10 +46,9 @@ class Agenda {
     crdt::Instant paused_until = crdt::Instant::min();
   };
 
-  [[nodiscard]] crdt::Instant opens_at(const work::Lane& lane) const;
+  [[nodiscard]] crdt::Instant gate_opens_at(const work::Lane& lane) const;
 
   FeatureContext& context_;
-  work::Schedule<Account> schedule_;
   std::map<work::Lane, Gate> gates_;
 };
 

@@ -5,11 +5,6 @@
 #include "slack/persona/model/picture_document.h"
 
 namespace slack::persona {
-namespace {
-
-constexpr int kUsersPerSlice = 32;
-
-}  // namespace
 
 void Worker::changed(std::string_view key) {
   if (const auto account = Account::from_key(kUserKeyPrefix, key)) {
@@ -25,16 +20,11 @@ void Worker::changed(std::string_view key) {
 
 std::optional<crdt::Instant> Worker::tick() {
   for (const std::string& key : scan_.next(bench_.context)) changed(key);
-  for (int i = 0; i < kUsersPerSlice; ++i) {
-    const auto account = bench_.agenda.take();
-    if (!account) break;
-    examine(*account);
-  }
+  const auto deadline = bench_.agenda.run([this](const Account& account) { examine(account); });
   if (!scan_.done()) return bench_.now() + work::kSlicePause;
   refill_queues();
   report_sizes();
-  const auto deadline = bench_.agenda.deadline();
-  return deadline ? std::max(*deadline, bench_.now() + work::kSlicePause) : deadline;
+  return deadline;
 }
 
 Backlog Worker::backlog() const {
