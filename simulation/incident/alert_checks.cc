@@ -6,6 +6,7 @@
 #include "crdt/base/number_in.h"
 #include "crdt/repository/repository.h"
 #include "simulation/core/node_clock.h"
+#include "slack/alerts/recorder.h"
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/history.h"
 #include "slack/incident/model/incident.h"
@@ -193,8 +194,8 @@ std::vector<AlertIncident> read_alert_incidents(node::Store& store) {
 std::optional<Failure> check_alert_incidents(const std::vector<AlertIncident>& incidents,
                                              const std::vector<AcknowledgedAlertStep>& acknowledged,
                                              bool clocks_jump) {
-  // The limit in docs/design/features.md. A clock jump can make one newer incident appear older.
-  const std::size_t remembered = clocks_jump ? 4 : 5;
+  // A clock jump can make one newer incident appear older.
+  const std::size_t remembered = slack::alerts::kEpisodesKept - (clocks_jump ? 1 : 0);
   for (auto one = incidents.begin(); one != incidents.end(); ++one) {
     if (auto failure = check_alert_timeline(*one)) return failure;
     for (auto other = incidents.begin(); other != one; ++other) {

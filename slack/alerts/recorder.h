@@ -15,8 +15,8 @@
 
 namespace slack::alerts {
 
-inline constexpr std::size_t kEpisodesKept =
-    5;  // Per group. Deliveries are minutes late, not days.
+// Per group. Deliveries are minutes late, not days.
+inline constexpr std::size_t kEpisodesKept = 5;
 
 // A firing with its text, in markup whose first line names it.
 struct Report {

@@ -9,9 +9,8 @@
 
 namespace slack {
 
-bool end_sign_ins_of_leaver(FeatureContext& context, const EventCallback& event) {
-  const nlohmann::json body = parse_json(event.event_json).value_or(nullptr);
-  const nlohmann::json& user = child(body, "user");
+bool end_sign_ins_of_leaver(FeatureContext& context, const nlohmann::json& event) {
+  const nlohmann::json& user = child(event, "user");
   const bool deactivated = true_at(user, "deleted");
   const std::string id = string_at(user, "id");
   if (!is_slack_id(id) || !(deactivated || true_at(user, "is_restricted"))) return true;

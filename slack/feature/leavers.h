@@ -1,11 +1,13 @@
 // Signs users out of the console when Slack deactivates them or makes them guests.
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
+
 #include "slack/feature/context.h"
 
 namespace slack {
 
 // Takes a user_change event. Returns false if a revocation was needed and could not be stored.
-[[nodiscard]] bool end_sign_ins_of_leaver(FeatureContext& context, const EventCallback& event);
+[[nodiscard]] bool end_sign_ins_of_leaver(FeatureContext& context, const nlohmann::json& event);
 
 }  // namespace slack

@@ -1,7 +1,10 @@
 #include "slack/persona/feature.h"
 
+#include <nlohmann/json.hpp>
+
 #include "slack/feature/leavers.h"
 #include "slack/inbound/slash_command.h"
+#include "slack/json/json_reader.h"
 #include "slack/persona/front/api.h"
 #include "slack/persona/front/self_service.h"
 #include "slack/persona/front/status_events.h"
@@ -67,8 +70,9 @@ class PersonaFeature final : public Feature {
     const Account account = *Account::from_key(kUserKeyPrefix, key);
     const auto* event = std::get_if<EventCallback>(&request);
     if (event == nullptr) return serve_user(context, account, request);
-    if (!end_sign_ins_of_leaver(context, *event)) return {.overload = Overload::kRetry};
-    return {.overload = record_user_change(context, parts_->store, account, *event)};
+    const nlohmann::json change = parse_json(event->event_json).value_or(nullptr);
+    if (!end_sign_ins_of_leaver(context, change)) return {.overload = Overload::kRetry};
+    return {.overload = record_user_change(context, parts_->store, account, *event, change)};
   }
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t) override {

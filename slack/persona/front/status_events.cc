@@ -29,7 +29,7 @@ std::string changed_user(const EventCallback& callback) {
 }
 
 Overload record_user_change(FeatureContext& context, PersonaStore& store, const Account& account,
-                            const EventCallback& callback) {
+                            const EventCallback& callback, const nlohmann::json& event) {
   const auto user = store.user(account);
   if (!user) return Overload::kRetry;
   const std::string id = crdt::to_hex(crdt::big_endian(callback.id.high));
@@ -38,7 +38,6 @@ Overload record_user_change(FeatureContext& context, PersonaStore& store, const 
   if (!tokens) return Overload::kRetry;
   if (!tokens->token) return Overload::kNone;
 
-  const nlohmann::json event = parse_json(callback.event_json).value_or(nullptr);
   const nlohmann::json& profile = child(child(event, "user"), "profile");
   const Sighting& latest = user->history.latest();
   // An incomplete profile cannot be the first. The owner is about to read the whole one.

@@ -1,6 +1,8 @@
 // Records user_change events, and admits status changes to the request queue.
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
+
 #include "slack/feature/outcome.h"
 #include "slack/persona/model/store.h"
 
@@ -11,6 +13,7 @@ namespace slack::persona {
 
 // Writes nothing for a user who is not onboarded and connected, or for a known event.
 [[nodiscard]] Overload record_user_change(FeatureContext& context, PersonaStore& store,
-                                          const Account& account, const EventCallback& callback);
+                                          const Account& account, const EventCallback& callback,
+                                          const nlohmann::json& event);
 
 }  // namespace slack::persona
