@@ -9,9 +9,9 @@
 #include "node/cli/app/parsed_option.h"
 #include "node/config/base_url.h"
 #include "slack/app_manifest.h"
-#include "slack/persona/input/typed_text.h"
 #include "slack/text/ascii.h"
 #include "slack/text/form.h"
+#include "slack/text/typed_text.h"
 #include "slack/text/utf8.h"
 
 namespace node::cli {
@@ -22,13 +22,13 @@ constexpr std::size_t kAppNameCharsMax = 35;
 constexpr std::size_t kSlashCommandCharsMax = 32;
 
 crdt::Result<std::string> parse_app_name(std::string_view text) {
-  const std::size_t length = slack::utf8_length(slack::persona::trim_typed(text));
+  const std::size_t length = slack::utf8_length(slack::trim_typed(text));
   if (length > 0 && length <= kAppNameCharsMax) return slack::persona::parse_display_name(text);
   return crdt::Error("the name must have 1 to " + std::to_string(kAppNameCharsMax) + " characters");
 }
 
 crdt::Result<std::string> parse_slash_name(std::string_view text) {
-  text = slack::persona::trim_typed(text);
+  text = slack::trim_typed(text);
   if (text.starts_with('/')) text.remove_prefix(1);
   const bool plain = std::all_of(text.begin(), text.end(), [](char c) {
     return slack::is_letter(c) || slack::is_digit(c) || c == '-' || c == '_';

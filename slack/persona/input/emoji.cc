@@ -4,8 +4,8 @@
 #include <iterator>
 #include <optional>
 
-#include "slack/persona/input/typed_text.h"
 #include "slack/text/ascii.h"
+#include "slack/text/typed_text.h"
 #include "slack/text/utf8.h"
 
 namespace slack::persona {

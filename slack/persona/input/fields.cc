@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "crdt/base/bytes.h"
-#include "slack/persona/input/typed_text.h"
 #include "slack/persona/input/web_url.h"
 #include "slack/text/ascii.h"
+#include "slack/text/typed_text.h"
 #include "slack/text/utf8.h"
 
 namespace slack::persona {

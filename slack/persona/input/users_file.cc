@@ -5,8 +5,8 @@
 
 #include "slack/json/json_file.h"
 #include "slack/persona/input/emoji.h"
-#include "slack/persona/input/typed_text.h"
 #include "slack/text/ascii.h"
+#include "slack/text/typed_text.h"
 
 namespace slack::persona {
 namespace {

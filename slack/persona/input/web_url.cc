@@ -4,8 +4,8 @@
 #include <cstdint>
 
 #include "crdt/base/number_in.h"
-#include "slack/persona/input/typed_text.h"
 #include "slack/text/ascii.h"
+#include "slack/text/typed_text.h"
 
 namespace slack::persona {
 namespace {

@@ -6,7 +6,7 @@
 #include <map>
 #include <sstream>
 
-#include "slack/persona/input/typed_text.h"
+#include "slack/text/typed_text.h"
 #include "slack/text/utf8.h"
 #include "tests/slack/persona/input/parsed.h"
 #include "tests/support/case_count.h"

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace slack::persona {
+namespace slack {
 
 // Includes no-break and zero-width spaces, which arrive with pasted text.
 [[nodiscard]] bool is_unicode_space(char32_t point);
@@ -23,4 +23,4 @@ namespace slack::persona {
 // Quotes text for an error message. The result is short, valid UTF-8 without control characters.
 [[nodiscard]] std::string quote_typed(std::string_view text);
 
-}  // namespace slack::persona
+}  // namespace slack

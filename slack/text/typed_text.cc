@@ -1,10 +1,10 @@
-#include "slack/persona/input/typed_text.h"
+#include "slack/text/typed_text.h"
 
 #include <algorithm>
 
 #include "slack/text/utf8.h"
 
-namespace slack::persona {
+namespace slack {
 
 bool is_unicode_space(char32_t point) {
   constexpr std::u32string_view kSpaces = U" \t\n\v\f\r\u00A0\u1680\u202F\u205F\u3000\uFEFF";
@@ -61,4 +61,4 @@ std::string quote_typed(std::string_view text) {
   return out + (text.empty() ? "\"" : "...\"");
 }
 
-}  // namespace slack::persona
+}  // namespace slack
