@@ -15,7 +15,7 @@
 #include "gossip/crypto/noise_keys.h"
 #include "node/admin/audit.h"
 #include "node/admin/revocation.h"
-#include "node/core/replica_name.h"
+#include "slack/text/typed_text.h"
 
 namespace node {
 namespace {
@@ -67,7 +67,8 @@ std::set<std::string> names_in(const crdt::Document& grants) {
   std::set<std::string> names;
   for_each_below(grants, kToken, [&](const auto&, const auto&, std::string_view rest) {
     std::string name = crdt::unescape_part(rest);
-    if (is_name(name) && token_of(name).winner(grants) != nullptr) names.insert(std::move(name));
+    if (slack::is_name(name) && token_of(name).winner(grants) != nullptr)
+      names.insert(std::move(name));
   });
   return names;
 }
@@ -101,7 +102,7 @@ std::vector<Given> ways_to(const crdt::Document& grants, const crdt::Leaf& token
     const std::string& by = leaf.stamp.author;
     if (is_local_name(by)) return;
     ways.push_back({by, leaf.dot});
-    if (is_name(by) && known.insert(by).second) left.push_back(by);
+    if (slack::is_name(by) && known.insert(by).second) left.push_back(by);
   };
   follow(token);
   while (!left.empty()) {
@@ -172,7 +173,7 @@ struct Fault {
 
 std::optional<Fault> fault_of_grant(const json& body, const crdt::Document& grants, bool revoked) {
   const std::string name = text_in(body, "name");
-  if (!is_name(name) || is_local_name(name)) {
+  if (!slack::is_name(name) || is_local_name(name)) {
     return Fault{
         400,
         "a name must have 1 to 64 letters, digits, dots, dashes and underscores, and cannot be "
@@ -231,7 +232,7 @@ template <class Matches>
 std::optional<AdminToken> find_valid_grant(crdt::Repository& repository, const std::string& name,
                                            Matches matches) {
   const auto grants = repository.document(std::string(kGrantsKey));
-  if (!grants || !is_name(name) || !kWho.contains(**grants, name)) return std::nullopt;
+  if (!grants || !slack::is_name(name) || !kWho.contains(**grants, name)) return std::nullopt;
   const crdt::MvRegister tokens = token_of(name);
   for (const crdt::Leaf* leaf : tokens.values(**grants)) {
     auto token = token_in(name, leaf->value);
@@ -296,7 +297,7 @@ void serve_revoke(AdminContext& context, const AdminRequest& request) {
   const std::string name = text_in(request.body, "name");
   const crdt::Document* grants = read_grants(context, request);
   if (grants == nullptr) return;
-  if (!is_name(name) || grants->at(kWho.path(name)).empty()) {
+  if (!slack::is_name(name) || grants->at(kWho.path(name)).empty()) {
     return refuse(context, request, 404,
                   "this peer knows no token with the name \"" + name +
                       "\"; run `muster admins list` to see the names");

@@ -6,7 +6,7 @@
 #include "crdt/base/hash64.h"
 #include "crdt/base/planted.h"
 #include "crdt/codec/codec.h"
-#include "node/core/replica_name.h"
+#include "slack/text/typed_text.h"
 
 namespace node {
 
@@ -31,7 +31,7 @@ bool Revocations::knew(const crdt::Dot& dot) const {
 
 Revocations revocations_of(crdt::Repository& repository, std::string_view name) {
   Revocations found;
-  if (!is_name(name)) return found;
+  if (!slack::is_name(name)) return found;
   for (const crdt::Bug bug : {crdt::Bug::kRevokedGrantedAgain, crdt::Bug::kRevocationPurged}) {
     if (crdt::planted(bug)) return found;
   }

@@ -18,21 +18,21 @@ namespace {
 // Reads parts of a configuration, with the same rules as load_config().
 struct PartialConfig {
   PartialConfig(const nlohmann::json& json, const std::string& path)
-      : root(json, "", error),
+      : root(json, error, ""),
         files(path.empty() ? "" : std::filesystem::absolute(path).parent_path(), root, config,
               inputs) {}
 
   std::optional<crdt::Error> error;
   Config config;
   ConfigInputs inputs;
-  ConfigReader root;
+  slack::ValueReader root;
   ConfigFiles files;
 };
 
-crdt::Result<void> read_config_json(const std::string& path, nlohmann::json& json) {
+crdt::Result<nlohmann::json> read_config_json(const std::string& path) {
   const auto file = read_text_file(path);
   if (!file) return file.error();
-  return parse_json_file(file->text, path, json);
+  return parse_config(file->text, path);
 }
 
 std::string first_aws_variable(const AwsVariables& variables,
@@ -92,9 +92,9 @@ AwsVariables read_aws_variables() {
 
 crdt::Result<S3Config> load_s3_access(const std::string& path, const AwsVariables& variables) {
   if (path.empty()) return s3_access_from(variables);
-  nlohmann::json json;
-  if (const auto read = read_config_json(path, json); !read) return read.error();
-  PartialConfig partial(json, path);
+  const auto json = read_config_json(path);
+  if (!json) return json.error();
+  PartialConfig partial(*json, path);
   if (!partial.root.has("s3")) return s3_access_from(variables);
   partial.config.replica.name = partial.root.name("name");
   partial.config.replica.gossip.cluster = partial.root.object("peers").name("cluster");
@@ -115,9 +115,9 @@ crdt::Result<S3Config> load_s3_access(const std::string& path, const AwsVariable
 }
 
 crdt::Result<crdt::Bytes> load_cluster_secret(const std::string& path) {
-  nlohmann::json json;
-  if (const auto read = read_config_json(path, json); !read) return read.error();
-  PartialConfig partial(json, path);
+  const auto json = read_config_json(path);
+  if (!json) return json.error();
+  PartialConfig partial(*json, path);
   const SecretSource source{
       "peers.cluster_secret_file",
       partial.files.path(partial.root.object("peers").text_or("cluster_secret_file", ""))};

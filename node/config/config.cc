@@ -10,11 +10,12 @@
 #include "node/config/base_url.h"
 #include "node/config/files.h"
 #include "node/config/member_secrets.h"
-#include "node/config/reader.h"
 #include "node/config/sections.h"
 #include "node/net/host_port.h"
 #include "node/os/text_file.h"
 #include "node/state/retention.h"
+#include "slack/json/json_file.h"
+#include "slack/json/value_reader.h"
 #include "slack/text/ascii.h"
 
 namespace node {
@@ -27,7 +28,7 @@ constexpr std::uint64_t kRetentionDaysMax = 36'500;
 class Loader {
  public:
   Loader(const nlohmann::json& json, std::filesystem::path folder, ConfigInputs& inputs)
-      : root_(json, "", error, &config.values), files_(std::move(folder), root_, config, inputs) {}
+      : root_(json, error, "", &config.values), files_(std::move(folder), root_, config, inputs) {}
 
   void load() {
     config.replica.name = root_.name("name");
@@ -55,17 +56,17 @@ class Loader {
  private:
   void load_sections() {
     const bool has_admin = root_.has("admin");
-    const ConfigReader slack = root_.object("slack");
-    const ConfigReader admin = root_.object("admin");
-    const ConfigReader peers = root_.object("peers");
-    const ConfigReader limits = root_.object("limits");
-    const ConfigReader log = root_.object("log");
-    const ConfigReader store = root_.object("store");
-    const ConfigReader personas = root_.object("personas");
-    const ConfigReader metrics = root_.object("metrics");
-    const ConfigReader spool = root_.object("spool");
-    const ConfigReader s3 = root_.object("s3");
-    std::vector<ConfigReader> webhooks = root_.list("webhooks");
+    const slack::ValueReader slack = root_.object("slack");
+    const slack::ValueReader admin = root_.object("admin");
+    const slack::ValueReader peers = root_.object("peers");
+    const slack::ValueReader limits = root_.object("limits");
+    const slack::ValueReader log = root_.object("log");
+    const slack::ValueReader store = root_.object("store");
+    const slack::ValueReader personas = root_.object("personas");
+    const slack::ValueReader metrics = root_.object("metrics");
+    const slack::ValueReader spool = root_.object("spool");
+    const slack::ValueReader s3 = root_.object("s3");
+    std::vector<slack::ValueReader> webhooks = root_.list("webhooks");
     // Before what is in them: all of a section whose name is misspelt would seem to be missing.
     root_.refuse_unknown();
     load_slack_section(slack, files_, config);
@@ -95,8 +96,8 @@ class Loader {
     config.replica.retention.keep = std::chrono::hours(24) * kept;
   }
 
-  void load_admin(ConfigReader admin) {
-    config.admin_listen = admin.address("listen");
+  void load_admin(slack::ValueReader admin) {
+    config.admin_listen = read_address(admin, "listen");
     const std::string public_url = admin.trimmed_or("public_url", "");
     admin.refuse_unknown();
     if (public_url.empty()) return;
@@ -105,7 +106,7 @@ class Loader {
     config.replica.app.console_url = url->text;
   }
 
-  void load_personas(ConfigReader section) {
+  void load_personas(slack::ValueReader section) {
     slack::PersonaSettings& personas = config.replica.app.personas;
     personas.queue_size = section.number_or("queue_size", personas.queue_size, 1, 100'000);
     personas.dead_letter_size =
@@ -115,7 +116,7 @@ class Loader {
     section.refuse_unknown();
   }
 
-  void load_metrics(ConfigReader metrics) {
+  void load_metrics(slack::ValueReader metrics) {
     config.telemetry.csv = metrics.flag_or("csv", config.telemetry.csv);
     for (std::size_t i = 0; i < kMetricCatalog.size(); ++i) {
       config.telemetry.disabled[i] = !metrics.flag_or(kMetricCatalog[i].name, true);
@@ -123,7 +124,7 @@ class Loader {
     metrics.refuse_unknown();
   }
 
-  void load_spool(ConfigReader spool) {
+  void load_spool(slack::ValueReader spool) {
     TelemetryConfig& telemetry = config.telemetry;
     telemetry.spool_dir =
         files_.path(spool.has("dir") ? spool.text("dir") : config.data_dir + "/spool");
@@ -132,14 +133,14 @@ class Loader {
     spool.refuse_unknown();
   }
 
-  void load_limits(ConfigReader limits) {
+  void load_limits(slack::ValueReader limits) {
     config.body_bytes_max =
         limits.number_or("body_bytes", config.body_bytes_max, 4 << 10, 64 << 20);
     config.connections_max = limits.number_or("connections", config.connections_max, 1, 100'000);
     limits.refuse_unknown();
   }
 
-  void load_log(ConfigReader log) {
+  void load_log(slack::ValueReader log) {
     if (const auto level = parse_level(log.text_or("level", "info"))) {
       config.log.level = *level;
     } else {
@@ -155,7 +156,7 @@ class Loader {
     log.refuse_unknown();
   }
 
-  void load_store(ConfigReader store) {
+  void load_store(slack::ValueReader store) {
     config.map_bytes = store.number_or("map_bytes", config.map_bytes, std::uint64_t{1} << 20,
                                        std::uint64_t{1} << 44);
     config.disk_reserve_bytes =
@@ -195,11 +196,25 @@ class Loader {
     }
   }
 
-  ConfigReader root_;
+  slack::ValueReader root_;
   ConfigFiles files_;
 };
 
 }  // namespace
+
+std::string read_address(slack::ValueReader& section, std::string_view key) {
+  std::string value = section.text(key);
+  if (const auto parsed = parse_host_port(value); !parsed)
+    section.fail(key, parsed.error().message);
+  return value;
+}
+
+crdt::Result<nlohmann::json> parse_config(std::string_view text, const std::string& path) {
+  auto json = slack::parse_json_file(text);
+  if (!json) return crdt::Error(path + ": " + json.error().message);
+  if (!json->is_object()) return crdt::Error(path + ": expected an object, {...}");
+  return json;
+}
 
 std::string Config::member_secrets() const { return member_secrets_text(*this); }
 
@@ -214,9 +229,9 @@ crdt::Result<Config> load_config(const std::string& path, ConfigInputs& inputs) 
     const char* hint = is_missing_file(path) ? "; create a peer with `muster setup`" : "";
     return crdt::Error(file.error().message + hint);
   }
-  nlohmann::json json;
-  if (const auto parsed = parse_json_file(file->text, path, json); !parsed) return parsed.error();
-  Loader loader(json, std::filesystem::absolute(path).parent_path(), inputs);
+  const auto json = parse_config(file->text, path);
+  if (!json) return json.error();
+  Loader loader(*json, std::filesystem::absolute(path).parent_path(), inputs);
   loader.load();
   if (loader.error) return crdt::Error(path + ": " + loader.error->message);
   loader.config.file = std::filesystem::absolute(path).string();
@@ -226,12 +241,12 @@ crdt::Result<Config> load_config(const std::string& path, ConfigInputs& inputs) 
 crdt::Result<StorePlace> store_place_in(const std::string& path) {
   const auto file = read_text_file(path);
   if (!file) return file.error();
-  nlohmann::json json;
-  if (const auto parsed = parse_json_file(file->text, path, json); !parsed) return parsed.error();
+  const auto json = parse_config(file->text, path);
+  if (!json) return json.error();
   std::optional<crdt::Error> error;
-  ConfigReader root(json, "", error);
+  slack::ValueReader root(*json, error, "");
   const std::filesystem::path dir = root.text("data_dir");
-  ConfigReader peers = root.object("peers");
+  slack::ValueReader peers = root.object("peers");
   const std::filesystem::path membership = peers.text_or("membership_file", "");
   StorePlace place{{}, root.text("name"), peers.text("cluster"), {}};
   if (error) return crdt::Error(path + ": " + error->message);

@@ -6,18 +6,20 @@
 
 #include <chrono>
 #include <cstdint>
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "crdt/base/result.h"
 #include "node/config/inputs.h"
-#include "node/config/reader.h"
 #include "node/net/slack_api_config.h"
 #include "node/os/log.h"
 #include "node/replica/replica.h"
 #include "node/s3/config.h"
 #include "node/telemetry/config.h"
+#include "slack/json/value_reader.h"
 
 namespace node {
 
@@ -42,8 +44,8 @@ struct Config {
   bool allow_private_addresses = false;  // For picture URLs.
   bool accept_restored = false;  // On the command line only: serve a copy although nobody vouches.
   std::vector<std::string> warnings;
-  std::string file;     // Its absolute path.
-  ConfigValues values;  // Secrets appear only as fingerprints.
+  std::string file;            // Its absolute path.
+  slack::SettingTexts values;  // Secrets appear only as fingerprints.
 
   // Returns what a joining peer receives. See member_secrets.h.
   [[nodiscard]] std::string member_secrets() const;
@@ -55,6 +57,10 @@ struct Config {
 
 inline constexpr const char* kNoWorkspaceWarning =
     "no workspace may install the app, because slack.workspaces is empty and there is no bot token";
+
+// Parses the text of a configuration into an object. An error starts with `path`.
+[[nodiscard]] crdt::Result<nlohmann::json> parse_config(std::string_view text,
+                                                        const std::string& path);
 
 [[nodiscard]] crdt::Result<Config> load_config(const std::string& path);
 // Also adds the files that it tried to read to `inputs`, even if it fails.

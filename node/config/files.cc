@@ -23,13 +23,13 @@ std::string ConfigFiles::path(const std::string& text) const {
   return text.empty() ? text : (folder_ / text).lexically_normal().string();
 }
 
-SecretSource ConfigFiles::source(ConfigReader& section, const std::string& name) const {
+SecretSource ConfigFiles::source(slack::ValueReader& section, const std::string& name) const {
   const std::string file = path(section.text_or(name + "_file", ""));
   const std::string variable = section.text_or(name + "_env", "");
   if (!file.empty() && !variable.empty()) {
     section.fail(name + "_file", "cannot be combined with " + name + "_env");
   }
-  return {section.place_of(name + (variable.empty() ? "_file" : "_env")), file, variable};
+  return {section.path_of(name + (variable.empty() ? "_file" : "_env")), file, variable};
 }
 
 std::string ConfigFiles::read(const SecretSource& source, std::string_view hint) {

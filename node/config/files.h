@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "node/config/config.h"
-#include "node/config/reader.h"
+#include "slack/json/value_reader.h"
 
 namespace node {
 
@@ -34,7 +34,7 @@ struct SecretSource {
 class ConfigFiles {
  public:
   // Reports errors to `root`, warnings to `config`, and the files that it reads to `inputs`.
-  ConfigFiles(std::filesystem::path folder, ConfigReader& root, Config& config,
+  ConfigFiles(std::filesystem::path folder, slack::ValueReader& root, Config& config,
               ConfigInputs& inputs)
       : folder_(std::move(folder)), root_(root), config_(config), inputs_(inputs) {}
 
@@ -42,7 +42,7 @@ class ConfigFiles {
   [[nodiscard]] std::string path(const std::string& text) const;
 
   // Reads the settings `name`_file and `name`_env, which exclude each other.
-  [[nodiscard]] SecretSource source(ConfigReader& section, const std::string& name) const;
+  [[nodiscard]] SecretSource source(slack::ValueReader& section, const std::string& name) const;
 
   // Returns the secret without padding. `hint` is appended to the error for a missing file.
   [[nodiscard]] std::string read(const SecretSource& source, std::string_view hint = {});
@@ -70,7 +70,7 @@ class ConfigFiles {
   void record_contents(std::string_view key, std::string_view text);
 
   std::filesystem::path folder_;
-  ConfigReader& root_;
+  slack::ValueReader& root_;
   Config& config_;
   ConfigInputs& inputs_;
   std::vector<std::function<void()>> deferred_;

@@ -6,8 +6,8 @@
 namespace node {
 namespace {
 
-bool same_value(const ConfigValues& a, const ConfigValues& b, std::string_view key) {
-  const auto value_in = [key](const ConfigValues& values) {
+bool same_value(const slack::SettingTexts& a, const slack::SettingTexts& b, std::string_view key) {
+  const auto value_in = [key](const slack::SettingTexts& values) {
     const auto found = values.find(key);
     return found == values.end() ? std::string_view() : std::string_view(found->second);
   };

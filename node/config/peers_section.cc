@@ -13,7 +13,7 @@ namespace {
 // A larger cluster uses a DNS name with many addresses.
 constexpr std::size_t kSeedsMax = 32;
 
-void refuse_duplicate_peer(ConfigReader& entry, const gossip::PeerConfig& peer,
+void refuse_duplicate_peer(slack::ValueReader& entry, const gossip::PeerConfig& peer,
                            const ReplicaConfig& replica) {
   if (peer.name == replica.name) {
     entry.fail("name", "this is the peer itself; list only the others");
@@ -27,11 +27,11 @@ void refuse_duplicate_peer(ConfigReader& entry, const gossip::PeerConfig& peer,
   }
 }
 
-void load_peer_list(ConfigReader& section, ReplicaConfig& replica) {
-  for (ConfigReader& entry : section.list("list")) {
+void load_peer_list(slack::ValueReader& section, ReplicaConfig& replica) {
+  for (slack::ValueReader& entry : section.list("list")) {
     gossip::PeerConfig peer;
     peer.name = entry.name("name");
-    peer.address = entry.address("address");
+    peer.address = read_address(entry, "address");
     if (const auto parsed = gossip::public_key_from_hex(entry.text("public_key"))) {
       peer.public_key = *parsed;
     } else {
@@ -46,7 +46,7 @@ void load_peer_list(ConfigReader& section, ReplicaConfig& replica) {
   }
 }
 
-std::vector<std::string> read_seeds(ConfigReader& section) {
+std::vector<std::string> read_seeds(slack::ValueReader& section) {
   std::vector<std::string> seeds;
   for (std::string& seed : section.trimmed_list("seeds")) {
     const auto parsed = parse_host_port(seed);
@@ -84,15 +84,15 @@ void read_cluster_secret(const SecretSource& source, ConfigFiles& files, gossip:
 
 }  // namespace
 
-void load_peers_section(ConfigReader section, ConfigFiles& files, Config& config) {
+void load_peers_section(slack::ValueReader section, ConfigFiles& files, Config& config) {
   gossip::Config& gossip = config.replica.gossip;
-  config.peers_listen = section.address("listen");
+  config.peers_listen = read_address(section, "listen");
   gossip.listen = config.peers_listen;
   gossip.cluster = section.name("cluster");
   config.membership_file = files.path(section.text_or("membership_file", ""));
   const SecretSource secret{"peers.cluster_secret_file",
                             files.path(section.text_or("cluster_secret_file", ""))};
-  if (section.has("address")) gossip.address = section.address("address");
+  if (section.has("address")) gossip.address = read_address(section, "address");
   gossip.seeds = read_seeds(section);
   load_peer_list(section, config.replica);
   section.refuse_unknown();

@@ -2,9 +2,9 @@
 
 #include "node/config/base_url.h"
 #include "node/config/sections.h"
-#include "node/core/replica_name.h"
 #include "node/s3/protocol.h"
 #include "slack/text/ascii.h"
+#include "slack/text/typed_text.h"
 
 namespace node {
 namespace {
@@ -17,7 +17,8 @@ std::string aws_endpoint(const std::string& service, const std::string& region) 
          (region.starts_with("cn-") ? ".cn" : "");
 }
 
-BaseUrl load_endpoint(ConfigReader& section, std::string_view key, const std::string& fallback) {
+BaseUrl load_endpoint(slack::ValueReader& section, std::string_view key,
+                      const std::string& fallback) {
   const bool allow_http = section.flag_or("allow_http", false);
   const auto url = parse_base_url(section.text_or(key, fallback));
   if (!url) {
@@ -30,9 +31,9 @@ BaseUrl load_endpoint(ConfigReader& section, std::string_view key, const std::st
   return *url;
 }
 
-void load_s3_endpoints(ConfigReader& section, S3Config& s3) {
+void load_s3_endpoints(slack::ValueReader& section, S3Config& s3) {
   s3.region = slack::to_lower(section.trimmed_or("region", s3.region));
-  if (!is_name(s3.region)) section.fail("region", "expected a region such as us-east-1");
+  if (!slack::is_name(s3.region)) section.fail("region", "expected a region such as us-east-1");
   const BaseUrl url = load_endpoint(section, "endpoint", aws_endpoint("s3", s3.region));
   const bool aws = url.host.ends_with(".amazonaws.com") || url.host.ends_with(".amazonaws.com.cn");
   s3.endpoint = url.text;
@@ -44,7 +45,7 @@ void load_s3_endpoints(ConfigReader& section, S3Config& s3) {
       load_endpoint(section, "sts_endpoint", aws ? aws_endpoint("sts", s3.region) : url.text).text;
 }
 
-void load_aws_role(ConfigReader& section, const std::string& peer, AwsRole& role) {
+void load_aws_role(slack::ValueReader& section, const std::string& peer, AwsRole& role) {
   role.arn = section.trimmed_or("role_arn", "");
   if (section.has("role_arn") && !role.arn.starts_with("arn:")) {
     section.fail("role_arn", "expected an ARN such as arn:aws:iam::123456789012:role/muster");
@@ -55,7 +56,7 @@ void load_aws_role(ConfigReader& section, const std::string& peer, AwsRole& role
 }
 
 // Returns the prefix without empty components, and with a trailing slash unless it is empty.
-std::string load_key_prefix(ConfigReader& section) {
+std::string load_key_prefix(slack::ValueReader& section) {
   std::string prefix = "/";
   for (const char c : section.trimmed_or("prefix", "muster") + "/") {
     if (c != '/' || prefix.back() != '/') prefix += c;
@@ -67,7 +68,7 @@ std::string load_key_prefix(ConfigReader& section) {
   return prefix.substr(1);
 }
 
-void load_s3_export(ConfigReader& section, Config& config, S3BackupConfig& backup) {
+void load_s3_export(slack::ValueReader& section, Config& config, S3BackupConfig& backup) {
   S3ExportConfig target;
   target.bucket = section.trimmed_or("bucket", "");
   target.prefix = load_key_prefix(section);
@@ -84,29 +85,30 @@ void load_s3_export(ConfigReader& section, Config& config, S3BackupConfig& backu
   config.telemetry.s3_export = std::move(target);
 }
 
-void load_s3_backups(ConfigReader& section, const std::string& cluster, S3BackupConfig& backup) {
+void load_s3_backups(slack::ValueReader& section, const std::string& cluster,
+                     S3BackupConfig& backup) {
   constexpr std::uint64_t kIntervalSecondsMax = 2'592'000;  // 30 days.
   backup.interval = section.seconds_or("backup_seconds", backup.interval, 0, kIntervalSecondsMax);
   backup.keep = section.number_or("backup_keep", backup.keep, 1, 10'000);
   backup.folder += "backups/" + cluster + "/";
 }
 
-void require_for(ConfigReader& section, const char* required,
+void require_for(slack::ValueReader& section, const char* required,
                  std::initializer_list<const char*> dependents) {
   for (const char* key : dependents) {
     if (section.has(key) && !section.has(required)) {
-      section.fail(key, "has no effect without " + section.place_of(required));
+      section.fail(key, "has no effect without " + section.path_of(required));
     }
   }
 }
 
 }  // namespace
 
-void load_s3_section(ConfigReader section, ConfigFiles& files, Config& config) {
+void load_s3_section(slack::ValueReader section, ConfigFiles& files, Config& config) {
   S3Config& s3 = config.s3.emplace();
   load_s3_endpoints(section, s3);
   s3.ca_file = files.path(section.text_or("ca_file", ""));
-  if (section.has("proxy")) s3.proxy = section.address("proxy");
+  if (section.has("proxy")) s3.proxy = read_address(section, "proxy");
   s3.keys.id = section.trimmed_or("access_key_id", "");
   const SecretSource secret = files.source(section, "secret_access_key");
   load_aws_role(section, config.replica.name, s3.role);

@@ -2,23 +2,28 @@
 // and defers reading secrets to `files`.
 #pragma once
 
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "node/config/config.h"
 #include "node/config/files.h"
-#include "node/config/reader.h"
+#include "slack/json/value_reader.h"
 
 namespace node {
 
-void load_slack_section(ConfigReader section, ConfigFiles& files, Config& config);
+// Reads a required "host:port".
+[[nodiscard]] std::string read_address(slack::ValueReader& section, std::string_view key);
+
+void load_slack_section(slack::ValueReader section, ConfigFiles& files, Config& config);
 
 // REQUIRES the peer's name and the slack section.
-void load_peers_section(ConfigReader section, ConfigFiles& files, Config& config);
+void load_peers_section(slack::ValueReader section, ConfigFiles& files, Config& config);
 
 // REQUIRES the names of the peer and the cluster.
-void load_s3_section(ConfigReader section, ConfigFiles& files, Config& config);
+void load_s3_section(slack::ValueReader section, ConfigFiles& files, Config& config);
 
 // `list` holds the items of the key "webhooks".
-void load_webhooks(std::vector<ConfigReader> list, ConfigFiles& files, Config& config);
+void load_webhooks(std::vector<slack::ValueReader> list, ConfigFiles& files, Config& config);
 
 }  // namespace node

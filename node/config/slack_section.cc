@@ -20,7 +20,7 @@ void refuse_slack_token(std::string_view secret, const SecretSource& source, Con
 }
 
 // Returns whether Socket Mode is configured.
-bool load_app_token(ConfigReader& section, ConfigFiles& files, std::string& token) {
+bool load_app_token(slack::ValueReader& section, ConfigFiles& files, std::string& token) {
   const SecretSource source = files.source(section, "app_token");
   if (!source.is_set()) return false;
   files.defer([source, &files, &token] {
@@ -32,7 +32,7 @@ bool load_app_token(ConfigReader& section, ConfigFiles& files, std::string& toke
   return true;
 }
 
-void load_signing_secret(ConfigReader& section, ConfigFiles& files, bool socket_mode,
+void load_signing_secret(slack::ValueReader& section, ConfigFiles& files, bool socket_mode,
                          std::string& secret) {
   const SecretSource source = files.source(section, "signing_secret");
   if (!source.is_set()) {
@@ -47,7 +47,7 @@ void load_signing_secret(ConfigReader& section, ConfigFiles& files, bool socket_
 }
 
 // The file may be missing or empty, so that it needs to exist only during a rotation.
-void load_previous_signing_secret(ConfigReader& section, ConfigFiles& files,
+void load_previous_signing_secret(slack::ValueReader& section, ConfigFiles& files,
                                   ReplicaConfig& replica) {
   const SecretSource source = files.source(section, "previous_signing_secret");
   if (!source.is_set()) return;
@@ -84,7 +84,7 @@ std::string authorize_url_for(std::string api_url) {
   return api_url + "oauth/v2/authorize";
 }
 
-void load_oauth(ConfigReader& section, ConfigFiles& files, slack::AppSettings& app) {
+void load_oauth(slack::ValueReader& section, ConfigFiles& files, slack::AppSettings& app) {
   app.client_id = section.trimmed_or("client_id", "");
   const SecretSource source = files.source(section, "client_secret");
   const std::string public_url = section.trimmed_or("public_url", "");
@@ -106,7 +106,7 @@ void load_oauth(ConfigReader& section, ConfigFiles& files, slack::AppSettings& a
   });
 }
 
-void load_workspaces(ConfigReader& section, slack::AppSettings& app) {
+void load_workspaces(slack::ValueReader& section, slack::AppSettings& app) {
   for (const std::string& text : section.trimmed_list("workspaces")) {
     const auto id = slack::persona::parse_id(text, "TE");
     if (!id && text != "*") {
@@ -120,8 +120,8 @@ void load_workspaces(ConfigReader& section, slack::AppSettings& app) {
 
 }  // namespace
 
-void load_slack_section(ConfigReader section, ConfigFiles& files, Config& config) {
-  config.slack_listen = section.address("listen");
+void load_slack_section(slack::ValueReader section, ConfigFiles& files, Config& config) {
+  config.slack_listen = read_address(section, "listen");
   const bool socket_mode = load_app_token(section, files, config.slack_api.app_token);
   load_signing_secret(section, files, socket_mode, config.replica.signing_secret);
   load_previous_signing_secret(section, files, config.replica);
@@ -131,7 +131,7 @@ void load_slack_section(ConfigReader section, ConfigFiles& files, Config& config
   SlackApiConfig& api = config.slack_api;
   api.url = section.text_or("api_url", api.url);
   if (const auto url = parse_api_url(api.url); !url) section.fail("api_url", url.error().message);
-  if (section.has("proxy")) api.proxy = section.address("proxy");
+  if (section.has("proxy")) api.proxy = read_address(section, "proxy");
 
   config.replica.app.authorize_url = authorize_url_for(api.url);
   load_workspaces(section, config.replica.app);

@@ -15,7 +15,7 @@ namespace hooks = slack::webhooks;
 constexpr std::size_t kWebhookPatternsMax = 64;  // More than there are event types.
 
 // Unlike a base URL, it keeps its query and its trailing slash.
-std::string load_webhook_url(ConfigReader& section) {
+std::string load_webhook_url(slack::ValueReader& section) {
   const std::string text(slack::trim(section.text("url")));
   const bool allow_http = section.flag_or("allow_http", false);
   const auto base = parse_base_url(text.substr(0, text.find('?')));
@@ -33,7 +33,7 @@ std::string load_webhook_url(ConfigReader& section) {
   return slack::to_lower(text.substr(0, scheme_end)) + text.substr(scheme_end);
 }
 
-std::vector<std::string> load_webhook_events(ConfigReader& section) {
+std::vector<std::string> load_webhook_events(slack::ValueReader& section) {
   std::vector<std::string> patterns = section.trimmed_list("events");
   if (section.has("events") && (patterns.empty() || patterns.size() > kWebhookPatternsMax)) {
     section.fail("events", "expected 1 to 64 event types; leave the key out to select all");
@@ -56,7 +56,7 @@ void add_webhook_secret(ConfigFiles& files, const SecretSource& source, const st
   endpoint.secrets.push_back(*std::move(secret));
 }
 
-void load_webhook(ConfigReader& section, ConfigFiles& files,
+void load_webhook(slack::ValueReader& section, ConfigFiles& files,
                   std::vector<slack::WebhookEndpoint>& endpoints) {
   slack::WebhookEndpoint endpoint{section.name("name"), load_webhook_url(section)};
   if (endpoint.name.size() > hooks::kEndpointNameBytesMax) {
@@ -79,9 +79,10 @@ void load_webhook(ConfigReader& section, ConfigFiles& files,
 
 }  // namespace
 
-void load_webhooks(std::vector<ConfigReader> list, ConfigFiles& files, Config& config) {
+void load_webhooks(std::vector<slack::ValueReader> list, ConfigFiles& files, Config& config) {
   if (list.size() > hooks::kEndpointsMax) files.fail("webhooks", "expected at most 16 webhooks");
-  for (ConfigReader& section : list) load_webhook(section, files, config.replica.app.webhooks);
+  for (slack::ValueReader& section : list)
+    load_webhook(section, files, config.replica.app.webhooks);
 }
 
 }  // namespace node

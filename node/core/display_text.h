@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "slack/text/typed_text.h"
+
 namespace node {
 
 // "1 change", "2 changes".
@@ -15,11 +17,7 @@ namespace node {
 // "1.5 GiB".
 [[nodiscard]] std::string size_text(std::uint64_t bytes);
 
-[[nodiscard]] inline bool is_control(char c) {
-  return static_cast<unsigned char>(c) < 0x20 || c == 0x7f;
-}
-
-// Replaces control characters with escapes such as \n and \x1b.
-[[nodiscard]] std::string escape_control(std::string_view text);
+using slack::escape_control;
+using slack::is_control;
 
 }  // namespace node

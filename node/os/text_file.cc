@@ -14,11 +14,6 @@
 namespace node {
 namespace {
 
-// ASCII white space, a byte order mark, and the spaces that text copied from a web page can carry.
-constexpr std::array<std::string_view, 16> kPaddings{
-    " ",      "\t",     "\r",     "\n",     "\uFEFF", "\u00A0", "\u2002", "\u2003",
-    "\u2007", "\u2009", "\u200B", "\u200E", "\u2028", "\u202F", "\u2060", "\u3000"};
-
 crdt::Error failed(const char* what, const std::string& path) {
   return crdt::Error(std::string("cannot ") + what + " " + path + ": " + std::strerror(errno));
 }
@@ -68,16 +63,6 @@ crdt::Result<TextFile> read_text_file(const std::string& path) {
   if (file.text.size() > kTextFileBytesMax)
     return crdt::Error(path + " is too large; the limit is 1 MiB");
   return file;
-}
-
-std::string_view without_padding(std::string_view text) {
-  for (std::size_t before = 0; std::exchange(before, text.size()) != text.size();) {
-    for (const std::string_view padding : kPaddings) {
-      if (text.starts_with(padding)) text.remove_prefix(padding.size());
-      if (text.ends_with(padding)) text.remove_suffix(padding.size());
-    }
-  }
-  return text;
 }
 
 crdt::Result<void> write_new_file(const std::string& path, std::string_view text) {

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
+#include "slack/text/typed_text.h"
 
 namespace node {
 
@@ -19,8 +20,7 @@ struct TextFile {
 // An Error where it is a folder, a pipe or a device.
 [[nodiscard]] crdt::Result<TextFile> read_text_file(const std::string& path);
 
-// Removes byte order marks and white space, including no-break spaces, from both ends.
-[[nodiscard]] std::string_view without_padding(std::string_view text);
+using slack::without_padding;
 
 // Returns false, with errno set, if not all of `bytes` could be written.
 [[nodiscard]] bool write_to_descriptor(int descriptor, std::string_view bytes);

@@ -1,6 +1,7 @@
 #include "slack/alerts/payload.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/number_in.h"
@@ -107,7 +108,7 @@ std::optional<FiringId> FiringId::from_text(std::string_view text) {
 }
 
 crdt::Result<Payload> parse_payload(std::string_view body) {
-  const auto parsed = parse_json_file(body);
+  const auto parsed = parse_json_file(body, RepeatedKeys::kKeepLastInArrays);
   if (!parsed) return parsed.error();
   if (!parsed->is_object()) return crdt::Error(R"($: expected an object with an "alerts" array)");
   std::optional<crdt::Error> error;

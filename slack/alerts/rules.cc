@@ -1,6 +1,7 @@
 #include "slack/alerts/rules.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "slack/inbound/read_id.h"
 #include "slack/inbound/slash_command.h"
@@ -54,16 +55,6 @@ bool matches_rule(const Rule& rule, const Labels& labels) {
   });
 }
 
-std::vector<std::string> keys_of(const ValueReader& object) {
-  std::vector<std::string> keys;
-  if (object.json().is_object()) {
-    for (const auto& item : object.json().items()) keys.push_back(item.key());
-  } else if (object.present()) {
-    object.fail("expected an object");
-  }
-  return keys;
-}
-
 std::vector<std::string> read_patterns(const ValueReader& value) {
   const auto read = [](const ValueReader& item) {
     return item.json().is_boolean() ? item.json().dump() : to_lower(item.text(0, kPatternCharsMax));
@@ -77,7 +68,7 @@ std::vector<std::string> read_patterns(const ValueReader& value) {
 void read_people(const ValueReader& item, Rule& rule) {
   constexpr std::string_view kPerson = R"(the id of a user or a user group, such as "U012AB3CD")";
   if (item["lead"].present()) rule.lead = read_slack_id(item["lead"], "UWS", kPerson);
-  for (const std::string& key : keys_of(item["roles"])) {
+  for (const std::string& key : item["roles"].keys()) {
     const ValueReader holder = item["roles"][key];
     const std::string role = casefold(trim(key));
     if (role.empty() || utf8_length(role) > kRoleCharsMax || role.find('/') != std::string::npos) {
@@ -97,7 +88,7 @@ Rule read_rule(const ValueReader& item) {
   item.expect_keys(
       {"ignore", "lead", "match", "playbook", "private", "roles", "severity", "workspace"});
   Rule rule;
-  for (const std::string& label : keys_of(item["match"])) {
+  for (const std::string& label : item["match"].keys()) {
     rule.match[std::string(trim(label))] = read_patterns(item["match"][label]);
   }
   rule.ignore = item["ignore"].present() && item["ignore"].boolean();

@@ -1,6 +1,7 @@
 #include "slack/api/writes.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "slack/api/inputs.h"
 #include "slack/api/render.h"

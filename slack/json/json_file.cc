@@ -1,12 +1,16 @@
 #include "slack/json/json_file.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "slack/text/ascii.h"
+#include "slack/text/typed_text.h"
 #include "slack/text/utf8.h"
 
 namespace slack {
@@ -77,109 +81,91 @@ std::string_view syntax_error_cause(std::string_view before, std::string_view re
   return dash == std::string_view::npos ? "the number is too large" : message.substr(dash + 3);
 }
 
-// Implements nlohmann's SAX interface.
-class JsonNodeBuilder {
+// Implements nlohmann's SAX interface, and builds no tree.
+class JsonFileChecker {
  public:
-  using Type = JsonNode::Type;
+  JsonFileChecker(std::string_view text, RepeatedKeys repeated)
+      : text_(text), repeated_(repeated) {}
 
-  explicit JsonNodeBuilder(std::string_view text) : text_(text) {}
-
-  crdt::Result<JsonNode> build() {
-    if (!nlohmann::json::sax_parse(text_, this)) return error_;
-    return std::move(root_);
+  // A syntax error takes precedence over a repeated key.
+  std::optional<crdt::Error> check() {
+    nlohmann::json::sax_parse(text_, this);
+    return error_;
   }
 
-  bool null() { return add(start(Type::kNull)); }
-  bool boolean(bool) { return add(start(Type::kBoolean)); }
-  bool number_integer(std::int64_t) { return add(start(Type::kNumber)); }
-  bool number_unsigned(std::uint64_t) { return add(start(Type::kNumber)); }
-  bool number_float(double, const std::string&) { return add(start(Type::kNumber)); }
-  bool string(const std::string& value) { return add(start(Type::kString, value)); }
-  bool binary(const nlohmann::json::binary_t&) { return false; }  // Not part of JSON text.
-  bool start_object(std::size_t) { return open(Type::kObject); }
+  bool null() { return end_value(); }
+  bool boolean(bool) { return end_value(); }
+  bool number_integer(std::int64_t) { return end_value(); }
+  bool number_unsigned(std::uint64_t) { return end_value(); }
+  bool number_float(double, const std::string&) { return end_value(); }
+  bool string(const std::string&) { return end_value(); }
+  bool binary(const nlohmann::json::binary_t&) { return end_value(); }
+  bool start_object(std::size_t) { return open(false); }
   bool end_object() { return close(); }
-  bool start_array(std::size_t) { return open(Type::kArray); }
+  bool start_array(std::size_t) { return open(true); }
   bool end_array() { return close(); }
 
   bool key(const std::string& name) {
-    key_ = name;
+    open_.back().key = name;
+    if (open_.back().keys.insert(name).second || error_) return true;
+    const bool in_array = std::ranges::any_of(open_, &Container::is_array);
+    if (in_array && repeated_ == RepeatedKeys::kKeepLastInArrays) return true;
+    std::string path = "$";
+    for (const Container& outer : open_) {
+      outer.is_array ? path.append("[").append(std::to_string(outer.size)).append("]")
+                     : path.append(".").append(outer.key);
+    }
+    error_ = crdt::Error(escape_control(path) + ": the key appears twice");
     return true;
   }
 
   bool parse_error(std::size_t bytes_read, const std::string&, const std::exception& error) {
     const std::string_view before = text_.substr(0, std::max<std::size_t>(bytes_read, 1) - 1);
     error_ = located_error(before, "invalid JSON: ");
-    error_.message += syntax_error_cause(before, text_.substr(before.size()), error.what());
+    error_->message += syntax_error_cause(before, text_.substr(before.size()), error.what());
     return false;
   }
 
  private:
-  JsonNode start(Type type, std::string text = {}) {
-    return {type, std::exchange(key_, {}), std::move(text), {}};
-  }
+  struct Container {
+    bool is_array = false;
+    std::size_t size = 0;  // Complete values so far.
+    std::set<std::string> keys{};
+    std::string key{};  // Of the value that is being read.
+  };
 
-  bool add(JsonNode node) {
-    if (open_.empty()) {
-      root_ = std::move(node);
-    } else if (open_.back().type == Type::kObject) {
-      open_.back().members.push_back(std::move(node));
-    }
+  bool end_value() {
+    if (!open_.empty()) ++open_.back().size;
     return true;
   }
 
-  bool open(Type type) {
-    open_.push_back(start(type));
+  bool open(bool is_array) {
+    open_.push_back({is_array});
     if (open_.size() <= kJsonFileDepthMax) return true;
-    error_.message = "the JSON is nested more than " + std::to_string(kJsonFileDepthMax) + " deep";
+    error_ =
+        crdt::Error("the JSON is nested more than " + std::to_string(kJsonFileDepthMax) + " deep");
     return false;
   }
 
   bool close() {
-    JsonNode node = std::move(open_.back());
     open_.pop_back();
-    return add(std::move(node));
+    return end_value();
   }
 
   std::string_view text_;
-  std::vector<JsonNode> open_;  // Unfinished arrays and objects, outermost first.
-  std::string key_;
-  JsonNode root_;
-  crdt::Error error_;
+  RepeatedKeys repeated_;
+  std::vector<Container> open_;  // Unfinished arrays and objects, outermost first.
+  std::optional<crdt::Error> error_;
 };
-
-// Returns the path of a repeated key below `node`. Paths are built only on the way back, because a
-// long key with many members would otherwise be copied for each of them.
-std::optional<std::string> find_duplicate_key(const JsonNode& node) {
-  std::set<std::string_view> keys;
-  for (const JsonNode& member : node.members) {
-    if (!keys.insert(member.key).second) return '.' + member.key;
-    if (const auto inner = find_duplicate_key(member)) return '.' + member.key + *inner;
-  }
-  return std::nullopt;
-}
 
 }  // namespace
 
-std::string_view JsonNode::type_name() const {
-  constexpr std::string_view kNames[] = {"null",     "a boolean", "a number",
-                                         "a string", "an array",  "an object"};
-  return kNames[static_cast<int>(type)];
-}
-
-crdt::Result<JsonNode> read_json_file(std::string_view bytes) {
+crdt::Result<nlohmann::json> parse_json_file(std::string_view bytes, RepeatedKeys repeated) {
   const auto text = decode_json_text(bytes);
   if (!text) return text.error();
   if (trim(*text).empty()) return crdt::Error("the file is empty");
-  return JsonNodeBuilder(*text).build();
-}
-
-crdt::Result<nlohmann::json> parse_json_file(std::string_view bytes) {
-  const auto root = read_json_file(bytes);
-  if (!root) return root.error();
-  if (const auto path = find_duplicate_key(*root)) {
-    return crdt::Error('$' + *path + ": the key appears twice");
-  }
-  return {boost::system::in_place_value, nlohmann::json::parse(decode_json_text(bytes).value())};
+  if (const auto error = JsonFileChecker(*text, repeated).check()) return *error;
+  return {boost::system::in_place_value, nlohmann::json::parse(*text)};
 }
 
 }  // namespace slack

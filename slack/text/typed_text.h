@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace slack {
 
@@ -14,6 +15,10 @@ namespace slack {
 
 [[nodiscard]] std::string_view trim_typed(std::string_view text);
 
+// Removes byte order marks and white space, including no-break spaces, from both ends of a
+// setting or a secret.
+[[nodiscard]] std::string_view without_padding(std::string_view text);
+
 // Invalid bytes become U+FFFD.
 [[nodiscard]] std::u32string to_code_points(std::string_view text);
 
@@ -22,5 +27,19 @@ namespace slack {
 
 // Quotes text for an error message. The result is short, valid UTF-8 without control characters.
 [[nodiscard]] std::string quote_typed(std::string_view text);
+
+[[nodiscard]] inline bool is_control(char c) {
+  return static_cast<unsigned char>(c) < 0x20 || c == 0x7f;
+}
+
+// Replaces control characters with escapes such as \n and \x1b.
+[[nodiscard]] std::string escape_control(std::string_view text);
+
+// Whether `text` may name a peer, a cluster, a token or an endpoint: 1 to 64 letters, digits, dots,
+// dashes and underscores.
+[[nodiscard]] bool is_name(std::string_view text);
+
+// Returns the entry of `known` that is the fewest edits from `typed`, or "" if none resembles it.
+[[nodiscard]] std::string nearest_of(std::string_view typed, const std::vector<std::string>& known);
 
 }  // namespace slack

@@ -184,9 +184,9 @@ TEST_F(Doctor, DoesNotCallAPeerStoppedWhoseConfigurationItCannotRead) {
   const Diagnosis found = examine(a);
   EXPECT_EQ(found.code, 1);
   EXPECT_EQ(found.found["running"], true);
-  EXPECT_THAT(found.words("bad-configuration"), HasSubstr("is not JSON"));
+  EXPECT_THAT(found.words("bad-configuration"), HasSubstr("invalid JSON"));
   EXPECT_THAT(found.words("failed-reload"),
-              AllOf(HasSubstr("keeps its old settings"), HasSubstr("is not JSON")));
+              AllOf(HasSubstr("keeps its old settings"), HasSubstr("invalid JSON")));
 }
 
 TEST_F(Doctor, FindsThatThePeerDoesNotRunAndHasNoStore) {

@@ -8,8 +8,8 @@
 
 #include "crdt/base/bytes.h"
 #include "gossip/crypto/node_signature.h"
-#include "node/core/replica_name.h"
 #include "node/net/host_port.h"
+#include "slack/text/typed_text.h"
 
 namespace node::cli {
 namespace {
@@ -111,7 +111,7 @@ crdt::Result<void> check_layout(const ClusterLayout& layout) {
   }
   const gossip::Member first = planned_member(layout, 0);
   const gossip::Member last = planned_member(layout, layout.peers_max - 1);
-  if (!is_name(layout.cluster) || layout.prefix.empty() || !is_name(last.name)) {
+  if (!slack::is_name(layout.cluster) || layout.prefix.empty() || !slack::is_name(last.name)) {
     return crdt::Error(
         "cluster and peer names must have 1 to 64 letters, digits, dots, dashes or underscores");
   }

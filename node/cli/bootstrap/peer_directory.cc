@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "crdt/base/bytes.h"
+#include "node/config/config.h"
 #include "node/config/files.h"
 #include "node/config/membership_file.h"
-#include "node/config/reader.h"
 #include "node/net/host_port.h"
 #include "node/os/text_file.h"
 
@@ -64,10 +64,9 @@ crdt::Result<std::string> bootstrap_config(const ClusterKeys& keys, const PeerKe
                                   {"cluster_secret_file", "cluster-secret"}}}};
   nlohmann::json config = defaults;
   if (!without_padding(settings).empty()) {
-    nlohmann::json patch;
-    const auto parsed = parse_json_file(settings, "the settings", patch);
-    if (!parsed) return parsed.error();
-    config.merge_patch(patch);
+    const auto patch = parse_config(settings, "the settings");
+    if (!patch) return patch.error();
+    config.merge_patch(*patch);
   }
   for (const char* path : kKeysOfIdentity) {
     const nlohmann::json::json_pointer pointer(path);

@@ -14,10 +14,10 @@
 
 #include "node/cli/common/default_config.h"
 #include "node/config/config.h"
-#include "node/core/replica_name.h"
 #include "node/net/host_port.h"
 #include "node/os/entropy.h"
 #include "node/os/text_file.h"
+#include "slack/text/typed_text.h"
 
 namespace node::cli {
 namespace {
@@ -63,7 +63,7 @@ std::string host_name() {
 
 crdt::Result<void> check_names(const std::string& name, const std::string& cluster,
                                const Listens& listens) {
-  if (!is_name(name) || !is_name(cluster)) {
+  if (!slack::is_name(name) || !slack::is_name(cluster)) {
     return crdt::Error(
         "a peer or cluster name must have 1 to 64 letters, digits, dots, dashes or underscores");
   }

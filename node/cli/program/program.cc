@@ -11,15 +11,15 @@
 
 #include "node/cli/common/help_format.h"
 #include "node/cli/program/completion.h"
-#include "node/config/reader.h"
 #include "node/core/version.h"
+#include "slack/text/typed_text.h"
 
 namespace node::cli {
 namespace {
 
 std::string no_such_command(const std::string& typed, const std::vector<std::string>& known,
                             const std::string& parent) {
-  const std::string nearest = nearest_of(typed, known);
+  const std::string nearest = slack::nearest_of(typed, known);
   return "there is no command \"" + typed + "\"" +
          (nearest.empty() ? "" : "; did you mean \"" + nearest + "\"?") + " (" + parent +
          " --help lists them all)";

@@ -1,6 +1,7 @@
 #include "slack/incident/settings/settings.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "slack/inbound/read_id.h"

@@ -2,8 +2,12 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <optional>
+#include <utility>
+#include <vector>
 
 #include "slack/json/json_file.h"
+#include "slack/json/value_reader.h"
 #include "slack/persona/input/emoji.h"
 #include "slack/text/ascii.h"
 #include "slack/text/typed_text.h"
@@ -11,85 +15,65 @@
 namespace slack::persona {
 namespace {
 
-using JsonType = JsonNode::Type;
+// Errors name their place as, for example: user U1, emoji :x:, field "name".
 
-// `place` is, for example: user U1, emoji :x:, field "name".
-crdt::Error error_in(const std::string& place, const std::string& what) {
-  return crdt::Error(place + ": " + what);
+std::string folded_key(std::string_view key) { return to_lower(trim_typed(key)); }
+
+std::string string_or_empty(const ValueReader& value) {
+  if (value.json().is_string()) return value.json().get<std::string>();
+  if (value.present()) value.fail_type("a string");
+  return {};
 }
-
-crdt::Error wrong_json_type(const std::string& place, const JsonNode& node,
-                            const std::string& expected) {
-  return error_in(place, "expected " + expected + ", found " + std::string(node.type_name()));
-}
-
-bool is_null_or(JsonType type, const JsonNode& node) {
-  return node.type == type || node.type == JsonType::kNull;
-}
-
-std::string folded_key(const JsonNode& node) { return to_lower(trim_typed(node.key)); }
 
 // Detects members of one object whose keys have the same canonical form.
 class DistinctKeys {
  public:
-  crdt::Result<void> add(const std::string& place, const std::string& canonical,
-                         const JsonNode& node) {
-    const auto [first, added] = spellings_.emplace(canonical, node.key);
-    if (added) return {};
-    if (first->second == node.key) return error_in(place, "appears twice");
-    return error_in(
-        place, "appears twice, as " + quote_typed(first->second) + " and " + quote_typed(node.key));
+  void add(const ValueReader& value, const std::string& canonical, const std::string& key) {
+    const auto [first, added] = spellings_.emplace(canonical, key);
+    if (added) return;
+    value.fail("appears twice, as " + quote_typed(first->second) + " and " + quote_typed(key));
   }
 
  private:
-  std::map<std::string, std::string_view> spellings_;
+  std::map<std::string, std::string> spellings_;
 };
 
-crdt::Result<PairEntry> read_pair_entry(const std::string& pair_place, const JsonNode& node,
-                                        Sources allowed) {
-  if (node.type != JsonType::kObject) {
-    return wrong_json_type(pair_place, node, R"(an object with "name" or "picture")");
-  }
+PairEntry read_pair_entry(const ValueReader& object, Sources allowed) {
+  if (!object.json().is_object()) object.fail_type(R"(an object with "name" or "picture")");
   PairEntry pair;
   DistinctKeys fields;
-  const std::string prefix = pair_place + ", field ";
-  for (const JsonNode& field : node.members) {
-    const std::string name = folded_key(field);
-    const std::string place = prefix + quote_typed(field.key);
+  for (const std::string& key : object.keys()) {
+    const std::string name = folded_key(key);
+    const ValueReader field = object[key].named(object.path() + ", field " + quote_typed(key));
     if (name != "name" && name != "picture") {
-      return error_in(place, R"(unknown field; expected "name" or "picture")");
+      field.fail(R"(unknown field; expected "name" or "picture")");
     }
-    if (const auto added = fields.add(place, name, field); !added) return added.error();
-    if (!is_null_or(JsonType::kString, field)) return wrong_json_type(place, field, "a string");
-    auto value =
-        name == "name" ? parse_display_name(field.text) : parse_picture_source(field.text, allowed);
-    if (!value) return error_in(place, value.error().message);
+    fields.add(field, name, key);
+    const std::string text = string_or_empty(field);
+    auto value = name == "name" ? parse_display_name(text) : parse_picture_source(text, allowed);
+    if (!value) field.fail(value.error().message);
+    if (field.failed()) break;
     (name == "name" ? pair.name : pair.picture) = std::move(*value);
   }
-  if (pair == PairEntry{}) return error_in(pair_place, R"(needs a "name", a "picture" or both)");
+  if (pair == PairEntry{}) object.fail(R"(needs a "name", a "picture" or both)");
   return pair;
 }
 
-crdt::Result<UserEntry> read_user_entry(const std::string& user_place, const JsonNode& node,
-                                        Sources allowed) {
-  if (!is_null_or(JsonType::kObject, node)) {
-    return wrong_json_type(user_place, node, "an object with emoji as keys");
-  }
-  if (node.members.size() > kPairsMax) {
-    return error_in(user_place, "has " + std::to_string(node.members.size()) +
-                                    " pairs; the limit is " + std::to_string(kPairsMax));
+UserEntry read_user_entry(const ValueReader& user, Sources allowed) {
+  if (user.present() && !user.json().is_object()) user.fail_type("an object with emoji as keys");
+  if (user.json().size() > kPairsMax) {
+    user.fail("has " + std::to_string(user.json().size()) + " pairs; the limit is " +
+              std::to_string(kPairsMax));
   }
   UserEntry entry;
-  DistinctKeys keys;
-  const std::string prefix = user_place + ", emoji ";
-  for (const JsonNode& item : node.members) {
-    const auto key = parse_pair_key(item.key);
-    if (!key) return error_in(user_place, key.error().message);
-    const std::string place = prefix + *key;
-    if (const auto added = keys.add(place, *key, item); !added) return added.error();
-    auto pair = read_pair_entry(place, item, allowed);
-    if (!pair) return pair.error();
-    entry.emplace(*key, std::move(*pair));
+  DistinctKeys emoji;
+  for (const std::string& key : user.keys()) {
+    const auto canonical = parse_pair_key(key);
+    if (!canonical) user.fail(canonical.error().message);
+    if (user.failed()) break;
+    const ValueReader pair = user[key].named(user.path() + ", emoji " + *canonical);
+    emoji.add(pair, *canonical, key);
+    entry.emplace(*canonical, read_pair_entry(pair, allowed));
   }
   return entry;
 }
@@ -98,63 +82,52 @@ class UsersFileReader {
  public:
   explicit UsersFileReader(Sources allowed) : allowed_(allowed) {}
 
-  crdt::Result<UsersFile> read(const JsonNode& root) {
-    if (root.type != JsonType::kObject) {
-      return wrong_json_type("top level", root, R"(an object with "users")");
-    }
-    const bool wrapped = std::any_of(root.members.begin(), root.members.end(),
-                                     [](const auto& item) { return folded_key(item) == "users"; });
-    for (const JsonNode& item : root.members) {
-      std::string name = folded_key(item);
+  UsersFile read(const ValueReader& root) {
+    if (!root.json().is_object()) root.fail_type(R"(an object with "users")");
+    const std::vector<std::string> keys = root.keys();
+    const bool wrapped = std::ranges::count(keys, "users", folded_key) > 0;
+    for (const std::string& key : keys) {
+      std::string name = folded_key(key);
       if (name == "team_id") name = "team";
-      const bool is_field = wrapped || name == "team" || name == "lastupdatedat";
-      const auto done = is_field ? read_field(name, item) : read_user(item);
-      if (!done) return done.error();
+      if (wrapped || name == "team" || name == "lastupdatedat") {
+        const ValueReader field = root[key].named("field " + quote_typed(key));
+        fields_.add(field, name, key);
+        read_field(name, field);
+      } else {
+        read_user(root, key);
+      }
     }
     return std::move(file_);
   }
 
  private:
-  crdt::Result<void> read_field(const std::string& name, const JsonNode& node) {
-    const std::string place = "field " + quote_typed(node.key);
-    if (const auto added = fields_.add(place, name, node); !added) return added.error();
-    if (name == "users") return read_users(place, node);
-    if (name == "team") return read_team(place, node);
-    if (name != "lastupdatedat") {
-      return error_in(place, R"(unknown field; expected "users", "lastUpdatedAt" or "team")");
+  void read_field(const std::string& name, const ValueReader& field) {
+    if (name == "users") {
+      if (!field.json().is_object()) field.fail_type("an object with user ids as keys");
+      for (const std::string& key : field.keys()) read_user(field, key);
+    } else if (name == "team") {
+      read_team(field);
+    } else if (name != "lastupdatedat") {
+      field.fail(R"(unknown field; expected "users", "lastUpdatedAt" or "team")");
+    } else if (field.json().is_structured() || field.json().is_boolean()) {
+      field.fail_type("a string or a number");
     }
-    if (node.type == JsonType::kNumber || is_null_or(JsonType::kString, node)) return {};
-    return wrong_json_type(place, node, "a string or a number");
   }
 
-  crdt::Result<void> read_team(const std::string& place, const JsonNode& node) {
-    if (!is_null_or(JsonType::kString, node)) return wrong_json_type(place, node, "a string");
-    if (trim_typed(node.text).empty()) return {};
-    const auto team = parse_id(node.text, "TE");
-    if (!team) return error_in(place, team.error().message);
+  void read_team(const ValueReader& field) {
+    const std::string text = string_or_empty(field);
+    if (trim_typed(text).empty()) return;
+    const auto team = parse_id(text, "TE");
+    if (!team) return field.fail(team.error().message);
     file_.team = *team;
-    return {};
   }
 
-  crdt::Result<void> read_users(const std::string& place, const JsonNode& node) {
-    if (node.type != JsonType::kObject) {
-      return wrong_json_type(place, node, "an object with user ids as keys");
-    }
-    for (const JsonNode& item : node.members) {
-      if (const auto done = read_user(item); !done) return done.error();
-    }
-    return {};
-  }
-
-  crdt::Result<void> read_user(const JsonNode& node) {
-    const auto id = parse_id(node.key, "UW");
-    if (!id) return crdt::Error("user " + id.error().message);
-    const std::string place = "user " + *id;
-    if (const auto added = users_.add(place, *id, node); !added) return added.error();
-    auto entry = read_user_entry(place, node, allowed_);
-    if (!entry) return entry.error();
-    file_.users.emplace(*id, std::move(*entry));
-    return {};
+  void read_user(const ValueReader& object, const std::string& key) {
+    const auto id = parse_id(key, "UW");
+    if (!id) return object.named("").fail("user " + id.error().message);
+    const ValueReader user = object[key].named("user " + *id);
+    users_.add(user, *id, key);
+    file_.users.emplace(*id, read_user_entry(user, allowed_));
   }
 
   Sources allowed_;
@@ -166,9 +139,12 @@ class UsersFileReader {
 }  // namespace
 
 crdt::Result<UsersFile> parse_users_file(std::string_view text, Sources allowed) {
-  const auto root = read_json_file(text);
-  if (!root) return root.error();
-  return UsersFileReader(allowed).read(*root);
+  const auto json = parse_json_file(text);
+  if (!json) return json.error();
+  std::optional<crdt::Error> error;
+  UsersFile file = UsersFileReader(allowed).read(ValueReader(*json, error, "top level"));
+  if (error) return *error;
+  return file;
 }
 
 nlohmann::json user_json(const UserEntry& entry) {

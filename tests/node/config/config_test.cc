@@ -8,8 +8,8 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "node/config/reader.h"
 #include "node/os/entropy.h"
+#include "slack/text/typed_text.h"
 #include "tests/node/config/fixture.h"
 
 namespace {
@@ -68,28 +68,28 @@ TEST_F(ConfigTest, TakesEverySetting) {
 TEST_F(ConfigTest, RefusesARetentionThatForgetsWhatSomebodyMayStillAskFor) {
   for (const int days : {0, 1}) {
     EXPECT_THAT(refusal_of("/retention_days", days),
-                HasSubstr("retention_days: " + std::to_string(days) + " is out of range: 2 to"));
+                HasSubstr("retention_days: expected a whole number from 2 to 36500; " +
+                          std::to_string(days) + " is out of range"));
   }
-  EXPECT_THAT(refusal_of("/retention_days", 36'501), HasSubstr("out of range: 2 to 36500"));
+  EXPECT_THAT(refusal_of("/retention_days", 36'501), HasSubstr("36501 is out of range"));
   EXPECT_THAT(refusal_of("/retention_days", "a year"),
-              HasSubstr("expected a whole number, 2 to 36500"));
+              HasSubstr("expected a whole number from 2 to 36500"));
 }
 
 TEST_F(ConfigTest, RefusesUnknownKeysAndGuessesWhatWasMeant) {
   EXPECT_THAT(refusal_of("/slack/lisen", "x"),
-              AllOf(HasSubstr("slack.lisen: there is no such setting"),
-                    HasSubstr("did you mean \"listen\"?")));
+              AllOf(HasSubstr("slack.lisen: unknown key"), HasSubstr("did you mean \"listen\"?")));
   EXPECT_THAT(refusal_of("/peers/list/0/publickey", "x"),
               AllOf(HasSubstr("peers.list[0].publickey"), HasSubstr("\"public_key\"")));
-  EXPECT_THAT(refusal_of("/zzz", 1), AllOf(HasSubstr("zzz: there is no such setting"),
-                                           HasSubstr("valid keys: name, letter")));
+  EXPECT_THAT(refusal_of("/zzz", 1),
+              AllOf(HasSubstr("zzz: unknown key"), HasSubstr("the keys are name, letter")));
 }
 
 TEST_F(ConfigTest, NamesASectionThatIsMisspeltNotWhatItSeemsToLack) {
   config_json["slak"] = config_json["slack"];
   config_json.erase("slack");
-  EXPECT_THAT(refusal(), AllOf(HasSubstr("slak: there is no such setting"),
-                               HasSubstr("did you mean \"slack\"?")));
+  EXPECT_THAT(refusal(),
+              AllOf(HasSubstr("slak: unknown key"), HasSubstr("did you mean \"slack\"?")));
 }
 
 TEST_F(ConfigTest, NamesThePlaceOfAWrongType) {
@@ -101,7 +101,7 @@ TEST_F(ConfigTest, NamesThePlaceOfAWrongType) {
               HasSubstr("limits.body_bytes: expected a whole number"));
   EXPECT_THAT(refusal_of("/limits/body_bytes", 1.5), HasSubstr("expected a whole number"));
   EXPECT_THAT(refusal_of("/limits/body_bytes", 1),
-              HasSubstr("limits.body_bytes: 1 is out of range"));
+              AllOf(HasSubstr("limits.body_bytes: "), HasSubstr("; 1 is out of range")));
 }
 
 TEST_F(ConfigTest, RefusesOnePortForTwoListeners) {
@@ -263,12 +263,14 @@ TEST_F(ConfigTest, SaysWhereTheFileIsNotJson) {
     return loaded ? "" : loaded.error().message;
   };
   EXPECT_THAT(refusal_of_text("{\n  \"name\": }"),
-              AllOf(HasSubstr("is not JSON"), HasSubstr("line 2")));
-  EXPECT_THAT(refusal_of_text("{} // why not"), HasSubstr("is not JSON"));
+              AllOf(HasSubstr("invalid JSON"), HasSubstr("line 2")));
+  EXPECT_THAT(refusal_of_text("{} // why not"), HasSubstr("invalid JSON"));
   EXPECT_THAT(refusal_of_text("[]"), HasSubstr("expected an object"));
   EXPECT_THAT(refusal_of_text(R"({"a": {"x": 1}, "b": {"x": 1, "x": 2}})"),
-              HasSubstr("the key \"x\" appears twice"));
-  EXPECT_THAT(refusal_of_text(""), HasSubstr("is not JSON"));
+              HasSubstr("$.b.x: the key appears twice"));
+  EXPECT_THAT(refusal_of_text(R"({"webhooks": [{}, {"url": 1, "url": 2}]})"),
+              HasSubstr("$.webhooks[1].url: the key appears twice"));
+  EXPECT_THAT(refusal_of_text(""), HasSubstr("the file is empty"));
   std::filesystem::remove(file);
   const auto missing = node::load_config(file);
   ASSERT_FALSE(missing);
@@ -291,9 +293,9 @@ TEST_F(ConfigTest, OperatorsAreServedOnThisMachineAloneUnlessTheFileSaysOtherwis
 }
 
 TEST(NearestOf, TakesTheFewestEditsAndNothingTooFarAway) {
-  EXPECT_EQ(node::nearest_of("lisen", {"level", "listen", "file"}), "listen");
-  EXPECT_EQ(node::nearest_of("Listen", {"listen"}), "listen");
-  EXPECT_EQ(node::nearest_of("zzz", {"listen", "file"}), "");
+  EXPECT_EQ(slack::nearest_of("lisen", {"level", "listen", "file"}), "listen");
+  EXPECT_EQ(slack::nearest_of("Listen", {"listen"}), "listen");
+  EXPECT_EQ(slack::nearest_of("zzz", {"listen", "file"}), "");
 }
 
 }  // namespace

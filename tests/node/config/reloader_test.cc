@@ -68,7 +68,10 @@ TEST_F(ConfigReload, AnInvalidFileChangesNothingAndIsReportedOnce) {
   edit(R"({"limits": {"connections": 0}})");
   poll(2 * node::ConfigReloader::kPollsPerRetry);
   EXPECT_THAT(applied, testing::IsEmpty());
-  EXPECT_THAT(status().error, testing::HasSubstr("limits.connections: 0 is out of range"));
+  EXPECT_THAT(
+      status().error,
+      testing::HasSubstr(
+          "limits.connections: expected a whole number from 1 to 100000; 0 is out of range"));
   EXPECT_THAT(logged(), testing::MatchesRegex("[^ ]+ error cannot reload[^\n]+\n"));
   edit(R"({"limits": null})");
   EXPECT_THAT(applied, testing::ElementsAre("hush"));

@@ -119,7 +119,7 @@ TEST_F(BootstrapFiles, SettingsCannotChangeTheIdentity) {
   using testing::HasSubstr;
   EXPECT_THAT(prepare(keys, 0, R"({"name": "x"})"), HasSubstr("may not change name"));
   EXPECT_THAT(prepare(keys, 0, R"({"peers": null})"), HasSubstr("may not change peers.cluster"));
-  EXPECT_THAT(prepare(keys, 0, "{"), HasSubstr("is not JSON"));
+  EXPECT_THAT(prepare(keys, 0, "{"), HasSubstr("invalid JSON"));
   EXPECT_TRUE(std::filesystem::is_empty(dir));
 }
 

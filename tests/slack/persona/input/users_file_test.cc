@@ -61,11 +61,12 @@ TEST(PersonaUsersFile, ReadsTheTeamAndUsersWithoutPairs) {
 
 TEST(PersonaUsersFile, RefusesDuplicates) {
   expect_users_errors(
-      {{R"({"U1": {}, "U1": {}})", "user U1: appears twice"},
+      {{R"({"U1": {}, "U1": {}})", "$.U1: the key appears twice"},
        {R"({"U1": {}, "u1": {}})", R"(appears twice, as "U1" and "u1")"},
-       {R"({"U1": {"👍": {"name": "a"}, "thumbsup": {}}})", "user U1, emoji :+1:: appears twice"},
-       {R"({"U1": {"x": {"name": "a", "name": "a"}}})", R"(:x:, field "name": appears twice)"},
-       {R"({"users": {}, "users": {}})", R"(field "users": appears twice)"},
+       {R"({"U1": {"👍": {"name": "a"}, "thumbsup": {"name": "b"}}})",
+        "user U1, emoji :+1:: appears twice"},
+       {R"({"U1": {"x": {"name": "a", "name": "a"}}})", "$.U1.x.name: the key appears twice"},
+       {R"({"users": {}, "users": {}})", "$.users: the key appears twice"},
        {R"({"team": "T1", "team_id": "T2"})", "appears twice"}});
 }
 
