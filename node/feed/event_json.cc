@@ -2,8 +2,8 @@
 
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/channel_key.h"
+#include "slack/incident/view/event_fields.h"
 #include "slack/json/json_writer.h"
-#include "slack/webhooks/event_fields.h"
 
 namespace node {
 
@@ -32,7 +32,7 @@ std::string event_json(crdt::BytesView key, const slack::incident::Activity& act
   json.begin_object().field("id",
                             std::string(incident) + '/' + request + '/' + std::to_string(index));
   json.field("incident", incident).field("version", request_version(key, activity));
-  slack::webhooks::write_event_fields(json, activity, activity.events.at(index), index);
+  slack::incident::write_event_fields(json, activity, activity.events.at(index), index);
   json.end_object();
   return out;
 }

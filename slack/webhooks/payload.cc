@@ -4,9 +4,9 @@
 
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/tasks.h"
+#include "slack/incident/view/event_fields.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/calendar.h"
-#include "slack/webhooks/event_fields.h"
 #include "slack/webhooks/signature.h"
 
 namespace slack::webhooks {

@@ -1,10 +1,10 @@
-#include "slack/webhooks/event_fields.h"
+#include "slack/incident/view/event_fields.h"
 
 #include <string>
 
 #include "slack/text/calendar.h"
 
-namespace slack::webhooks {
+namespace slack::incident {
 
 void write_text_or_null(JsonWriter& json, std::string_view name, std::string_view text) {
   text.empty() ? json.key(name).raw("null") : json.field(name, text);
@@ -31,4 +31,4 @@ void write_event_fields(JsonWriter& json, const Activity& activity, const Event&
   if (activity.command) json.field("command", *activity.command);
 }
 
-}  // namespace slack::webhooks
+}  // namespace slack::incident

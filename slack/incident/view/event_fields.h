@@ -6,9 +6,8 @@
 
 #include "slack/incident/model/events.h"
 #include "slack/json/json_writer.h"
-#include "slack/webhooks/scope.h"
 
-namespace slack::webhooks {
+namespace slack::incident {
 
 // Writes into the open object. `index` is the position of `event` in the stored activity.
 void write_event_fields(JsonWriter& json, const Activity& activity, const Event& event,
@@ -17,4 +16,4 @@ void write_event_fields(JsonWriter& json, const Activity& activity, const Event&
 // Writes null for an empty text.
 void write_text_or_null(JsonWriter& json, std::string_view name, std::string_view text);
 
-}  // namespace slack::webhooks
+}  // namespace slack::incident
