@@ -36,6 +36,15 @@ Features make_features(const std::vector<WebhookEndpoint>& webhooks) {
   return features;
 }
 
+const Hooks& app_hooks() {
+  static const Hooks kHooks = [] {
+    Hooks all;
+    for (const auto& feature : make_features()) all.add(feature->manifest().hooks);
+    return all;
+  }();
+  return kHooks;
+}
+
 Scopes app_scopes() { return scopes_of(make_features()); }
 
 }  // namespace slack

@@ -12,6 +12,9 @@ namespace slack {
 // Each webhook endpoint adds a feature.
 [[nodiscard]] Features make_features(const std::vector<WebhookEndpoint>& webhooks = {});
 
+// The hooks of all features.
+[[nodiscard]] const Hooks& app_hooks();
+
 // Returns the OAuth scopes that the app needs for all features.
 [[nodiscard]] Scopes app_scopes();
 [[nodiscard]] inline std::set<std::string_view> bot_scopes() { return app_scopes().bot; }

@@ -373,6 +373,8 @@ TEST(TidyRule, OrdersSubfoldersAndKeepsFeaturesApart) {
   EXPECT_FALSE(may_include("slack/poll/a.cc", "slack/chat/front/b.h"));
   EXPECT_FALSE(may_include("slack/incident/b.h", "slack/poll/a.h"));
   EXPECT_FALSE(may_include("slack/feature/b.h", "slack/poll/a.h"));
+  EXPECT_FALSE(may_include("node/config/a.cc", "slack/poll/a.h"));
+  EXPECT_TRUE(may_include("node/cli/app/a.cc", "slack/poll/a.h"));
   EXPECT_THAT(wrong_directions({"node/new/a.cc", ""}), ElementsAre(HasSubstr("unknown folder")));
 }
 

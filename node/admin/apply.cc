@@ -7,6 +7,7 @@
 #include "node/admin/audit.h"
 #include "node/admin/config_key.h"
 #include "node/state/parameters.h"
+#include "slack/features.h"
 #include "slack/json/json_file.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/comma_list.h"
@@ -20,14 +21,17 @@ constexpr std::size_t kApplyNoteBytesMax = 500;
 
 crdt::Result<StoredSettings> read_stored_settings(crdt::Repository& repository) {
   StoredSettings stored;
-  for (const std::string& document_key :
-       repository.document_keys(config_document_key("incident/"), {}, SIZE_MAX)) {
-    const auto document = repository.copy_of(document_key);
-    if (!document) return document.error();
-    const std::string key = document_key.substr(kConfigDocumentPrefix.size());
-    const auto value = slack::parse_json(config_value(*document).value_or("null"));
-    stored[key] = {value.value_or(nlohmann::json()),
-                   describe_config(key, *document).contains("conflict")};
+  for (const slack::SharedKey& shared : slack::app_hooks().shared_keys) {
+    for (const std::string& document_key :
+         repository.document_keys(config_document_key(shared.key), {}, SIZE_MAX)) {
+      const std::string key = document_key.substr(kConfigDocumentPrefix.size());
+      if (!shared.covers(key)) continue;
+      const auto document = repository.copy_of(document_key);
+      if (!document) return document.error();
+      const auto value = slack::parse_json(config_value(*document).value_or("null"));
+      stored[key] = {value.value_or(nlohmann::json()),
+                     describe_config(key, *document).contains("conflict")};
+    }
   }
   return stored;
 }

@@ -6,7 +6,7 @@
 #include "crdt/document/edit.h"
 #include "crdt/document/state_hash.h"
 #include "crdt/types/mv_register.h"
-#include "slack/config_keys.h"
+#include "slack/features.h"
 #include "slack/json/exact_json.h"
 #include "slack/text/ascii.h"
 
@@ -51,7 +51,7 @@ crdt::Result<void> check_config_value(std::string_view key, std::string_view jso
     return crdt::Error("a value can have at most " + std::to_string(crdt::kValueBytesMax) +
                        " bytes as JSON");
   }
-  return slack::validate_config(key, json);
+  return slack::app_hooks().validate(key, json);
 }
 
 std::string config_document_key(std::string_view key) {

@@ -15,8 +15,7 @@
 #include "node/admin/caller.h"
 #include "node/state/records.h"
 #include "node/state/retention.h"
-#include "slack/incident/links/links.h"
-#include "slack/incident/model/purge.h"
+#include "slack/features.h"
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
 
@@ -61,7 +60,8 @@ constexpr std::chrono::minutes kAheadMax{5};
 // after the newest that this peer holds of the channel, where that is later or nothing came from
 // Slack lately. What claims to be of the future does not move it: it only grows, and what people
 // type tomorrow must not be hidden. Nothing where the peer holds nothing.
-crdt::Result<std::optional<WallTime>> end_of(AdminContext& context, const std::string& key) {
+crdt::Result<std::optional<WallTime>> end_of(AdminContext& context, const slack::PurgeRule& rule,
+                                             const std::string& key) {
   crdt::Repository& repository = context.repository;
   std::optional<WallTime> newest;
   const auto meet = [&](WallTime made) { newest = std::max(newest.value_or(made), made); };
@@ -74,7 +74,7 @@ crdt::Result<std::optional<WallTime>> end_of(AdminContext& context, const std::s
   if (!scanned) return scanned.error();
   const auto document = repository.document(key);
   if (!document) return document.error();
-  if (const auto content = slack::incident::newest_content(**document)) meet(*content);
+  if (const auto content = rule.newest(**document)) meet(*content);
   if (!newest) return std::optional<WallTime>();
   const WallTime now = admin_time(context);
   if (std::chrono::abs(now - context.now.wall) > kAheadMax) {
@@ -110,23 +110,21 @@ crdt::Result<crdt::Delta> horizon_delta(AdminContext& context, const AdminReques
   return edit.finish();
 }
 
-// Returns the cutoff for each of the channel's documents that holds anything. A channel has several
-// after a merge, and one under another name if its id has changed or Muster has created it.
+// Returns the cutoff for each of the channel's documents that holds anything. `name` is "T1/C1".
 crdt::Result<std::map<std::string, WallTime>> cutoffs_of(AdminContext& context,
-                                                         const std::string& channel_key) {
-  const auto id = slack::incident::ChannelId::from_key(channel_key).value();
-  const auto links =
-      context.repository.copy_of(std::string(slack::incident::kLinkKeyPrefix) + id.channel);
-  if (!links) return links.error();
-  auto incidents = slack::incident::linked_incidents(*links, {id.installation});
-  incidents.push_back(id);
+                                                         const std::string& name) {
+  const std::size_t slash = name.find('/');
   std::map<std::string, WallTime> cutoffs;
-  for (const auto& incident : incidents) {
-    const std::string key = incident.incident_key();
-    const auto before = end_of(context, key);
-    if (!before) return before.error();
-    // A cutoff only grows, even if this peer's time is behind that of the last one.
-    if (*before) cutoffs[key] = std::max(**before, context.repository.horizon().of(key));
+  for (const slack::PurgeRule& rule : slack::app_hooks().purge_rules) {
+    const auto keys =
+        rule.documents(context.repository, name.substr(0, slash), name.substr(slash + 1));
+    if (!keys) return keys.error();
+    for (const std::string& key : *keys) {
+      const auto before = end_of(context, rule, key);
+      if (!before) return before.error();
+      // A cutoff only grows, even if this peer's time is behind that of the last one.
+      if (*before) cutoffs[key] = std::max(**before, context.repository.horizon().of(key));
+    }
   }
   return cutoffs;
 }
@@ -146,7 +144,7 @@ crdt::Result<Forgetting> forget_channel(AdminContext& context, const AdminReques
     if (!document) return document.error();
     crdt::Edit edit = edit_of(context, request, key, **document, "");
     // A merged document's tasks are also in the one that it was merged into.
-    tasks = std::max(tasks, slack::incident::purge_incident(edit, before));
+    tasks = std::max(tasks, slack::app_hooks().purge_rule(key)->purge(edit, before));
     latest = std::max(latest, before);
     if (!edit.empty()) forgetting.change->deltas.push_back({key, edit.finish()});
   }
@@ -209,7 +207,7 @@ void serve_channel(AdminContext& context, const AdminRequest& request) {
                   "\"channel\" must be a workspace id, a slash and a channel id, as in "
                   "\"T024BE7LD/C061EG9T2\"");
   }
-  const auto cutoffs = cutoffs_of(context, *key);
+  const auto cutoffs = cutoffs_of(context, asked.get<std::string>());
   if (!cutoffs) return refuse(context, request, 503, cutoffs.error().message);
   const auto& forgotten = context.repository.horizon().documents();
   if (cutoffs->empty() && forgotten.contains(*key)) {

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <tuple>
 #include <utility>
 
 #include "node/config/base_url.h"
@@ -14,6 +15,7 @@
 #include "node/net/host_port.h"
 #include "node/os/text_file.h"
 #include "node/state/retention.h"
+#include "slack/features.h"
 #include "slack/json/json_file.h"
 #include "slack/json/value_reader.h"
 #include "slack/text/ascii.h"
@@ -62,12 +64,13 @@ class Loader {
     const slack::ValueReader limits = root_.object("limits");
     const slack::ValueReader log = root_.object("log");
     const slack::ValueReader store = root_.object("store");
-    const slack::ValueReader personas = root_.object("personas");
     const slack::ValueReader metrics = root_.object("metrics");
     const slack::ValueReader spool = root_.object("spool");
     const slack::ValueReader s3 = root_.object("s3");
-    std::vector<slack::ValueReader> webhooks = root_.list("webhooks");
-    // Before what is in them: all of a section whose name is misspelt would seem to be missing.
+    for (const slack::ConfigSection& section : slack::app_hooks().config_sections) {
+      std::ignore = root_.has(section.key);
+    }
+    // This comes first, because the keys of a misspelled section would be reported as missing.
     root_.refuse_unknown();
     load_slack_section(slack, files_, config);
     if (has_admin) {
@@ -82,11 +85,10 @@ class Loader {
     load_limits(limits);
     load_log(log);
     load_store(store);
-    load_personas(personas);
     load_metrics(metrics);
     load_spool(spool);
     if (root_.has("s3")) load_s3_section(s3, files_, config);
-    load_webhooks(std::move(webhooks), files_, config);
+    load_feature_sections(root_, files_, config);
   }
 
   void load_retention() {
@@ -104,16 +106,6 @@ class Loader {
     const auto url = parse_base_url(public_url);
     if (!url) return admin.fail("public_url", url.error().message);
     config.replica.app.console_url = url->text;
-  }
-
-  void load_personas(slack::ValueReader section) {
-    slack::PersonaSettings& personas = config.replica.app.personas;
-    personas.queue_size = section.number_or("queue_size", personas.queue_size, 1, 100'000);
-    personas.dead_letter_size =
-        section.number_or("dead_letter_size", personas.dead_letter_size, 0, 100'000);
-    personas.sweep_every = section.seconds_or("sweep_seconds", personas.sweep_every, 1, 604'800);
-    config.allow_private_addresses = section.flag_or("allow_private_addresses", false);
-    section.refuse_unknown();
   }
 
   void load_metrics(slack::ValueReader metrics) {

@@ -41,7 +41,6 @@ struct Config {
   LogConfig log;
   TelemetryConfig telemetry;
   std::optional<S3Config> s3;
-  bool allow_private_addresses = false;  // For picture URLs.
   bool accept_restored = false;  // On the command line only: serve a copy although nobody vouches.
   std::vector<std::string> warnings;
   std::string file;            // Its absolute path.

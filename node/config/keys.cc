@@ -3,6 +3,8 @@
 #include <initializer_list>
 #include <string_view>
 
+#include "slack/features.h"
+
 namespace node {
 namespace {
 
@@ -68,8 +70,6 @@ void add_reloadable_keys(std::vector<ConfigKey>& keys) {
   add(
       "admin.public_url", [](auto& c) -> auto& { return c.replica.app.console_url; });
   add(
-      "webhooks", [](auto& c) -> auto& { return c.replica.app.webhooks; });
-  add(
       "limits.body_bytes", [](auto& c) -> auto& { return c.body_bytes_max; });
   add(
       "limits.connections", [](auto& c) -> auto& { return c.connections_max; });
@@ -85,14 +85,6 @@ void add_reloadable_keys(std::vector<ConfigKey>& keys) {
       "log.rotate_files", [](auto& c) -> auto& { return c.log.rotate_files; });
   add(
       "store.disk_reserve_bytes", [](auto& c) -> auto& { return c.disk_reserve_bytes; });
-  add(
-      "personas.queue_size", [](auto& c) -> auto& { return c.replica.app.personas.queue_size; });
-  add(
-      "personas.dead_letter_size",
-      [](auto& c) -> auto& { return c.replica.app.personas.dead_letter_size; });
-  add(
-      "personas.sweep_seconds",
-      [](auto& c) -> auto& { return c.replica.app.personas.sweep_every; });
   add(
       "spool.max_bytes", [](auto& c) -> auto& { return c.telemetry.spool_bytes_max; });
   add(
@@ -114,13 +106,25 @@ void add_restart_keys(std::vector<ConfigKey>& keys) {
   add("peers.", {"listen", "cluster", "list", "membership_file", "cluster_secret_file", "address"});
   add("peers.", {"seeds"});
   add("store.", {"map_bytes"});
-  add("personas.", {"allow_private_addresses"});
   add("spool.", {"dir"});
   add("s3.", {"access_key_id", "secret_access_key_file", "secret_access_key_env", "region"});
   add("s3.", {"endpoint", "path_style", "allow_http", "ca_file", "proxy"});
   add("s3.", {"role_arn", "external_id", "role_seconds", "sts_endpoint"});
   add("s3.", {"bucket", "prefix", "export_seconds", "export_logs"});
   add("s3.", {"backup_seconds", "backup_keep"});
+}
+
+void add_feature_keys(std::vector<ConfigKey>& keys) {
+  for (const slack::ConfigSection& section : slack::app_hooks().config_sections) {
+    for (const slack::ConfigSection::Setting& setting : section.settings) {
+      keys.push_back({std::string(setting.path), nullptr});
+      if (setting.adopt == nullptr) continue;
+      keys.back().adopt = [adopt = setting.adopt](Config& running, const Config& loaded) {
+        adopt(running.replica.app, loaded.replica.app);
+        return true;
+      };
+    }
+  }
 }
 
 }  // namespace
@@ -131,6 +135,7 @@ const std::vector<ConfigKey>& config_keys() {
     add_secret_keys(keys);
     add_reloadable_keys(keys);
     add_restart_keys(keys);
+    add_feature_keys(keys);
     return keys;
   }();
   return kKeys;

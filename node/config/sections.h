@@ -4,7 +4,6 @@
 
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "node/config/config.h"
 #include "node/config/files.h"
@@ -23,7 +22,7 @@ void load_peers_section(slack::ValueReader section, ConfigFiles& files, Config& 
 // REQUIRES the names of the peer and the cluster.
 void load_s3_section(slack::ValueReader section, ConfigFiles& files, Config& config);
 
-// `list` holds the items of the key "webhooks".
-void load_webhooks(std::vector<slack::ValueReader> list, ConfigFiles& files, Config& config);
+// Loads the sections that features declare. `root` reads the whole file.
+void load_feature_sections(slack::ValueReader& root, ConfigFiles& files, Config& config);
 
 }  // namespace node

@@ -1,6 +1,6 @@
 #include "node/config/base_url.h"
 #include "node/config/sections.h"
-#include "slack/persona/input/fields.h"
+#include "slack/inbound/slash_command.h"
 
 namespace node {
 namespace {
@@ -108,7 +108,7 @@ void load_oauth(slack::ValueReader& section, ConfigFiles& files, slack::AppSetti
 
 void load_workspaces(slack::ValueReader& section, slack::AppSettings& app) {
   for (const std::string& text : section.trimmed_list("workspaces")) {
-    const auto id = slack::persona::parse_id(text, "TE");
+    const auto id = slack::parse_id(text, "TE");
     if (!id && text != "*") {
       return section.fail(
           "workspaces", std::string("\"").append(text).append(

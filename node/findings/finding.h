@@ -1,23 +1,12 @@
-// One result of a health check, as `muster doctor` and the console show it.
-// docs/guides/troubleshoot.md lists the codes.
+// Collects the results of health checks.
 #pragma once
 
-#include <string>
-#include <vector>
+#include "slack/hooks/finding.h"
 
 namespace node {
 
-// `what` and `todo` are sentences without the final period.
-struct Finding {
-  std::string name;   // A stable code, such as "wrong-secret".
-  std::string what;   // What is wrong, and its effect.
-  std::string todo;   // What the operator should do.
-  bool wrong = true;  // False for a note: a state that is deliberate, optional or brief.
-
-  bool operator==(const Finding&) const = default;
-};
-
-using Findings = std::vector<Finding>;
+using slack::Finding;
+using slack::Findings;
 
 inline void append_findings(Findings& all, const Findings& more) {
   all.insert(all.end(), more.begin(), more.end());

@@ -9,7 +9,6 @@
 #include "node/replica/retention.h"
 #include "node/replica/slack_endpoint.h"
 #include "node/replica/status_reporter.h"
-#include "slack/chat/board/feature.h"
 
 namespace node {
 namespace {
@@ -177,7 +176,7 @@ class Replica::Impl {
     for (const auto& host : features_) {
       host->add_to(status);
       slack::Backlog backlog = host->feature().backlog();
-      if (host->manifest().name == slack::chat::kBoardFeature) {
+      if (host->manifest().name == "board") {  // /status lists it under a key of its own.
         status.boards = {std::move(backlog), !core_.read_only()};
       } else if (backlog.waiting > 0 || !backlog.refused.empty()) {
         status.backlogs.emplace(host->manifest().name, std::move(backlog));

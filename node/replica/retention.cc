@@ -7,7 +7,7 @@
 #include "crdt/document/edit.h"
 #include "crdt/types/handled_set.h"
 #include "node/state/retention.h"
-#include "slack/incident/model/purge.h"
+#include "slack/features.h"
 
 namespace node {
 
@@ -97,7 +97,7 @@ bool Retention::purge(const crdt::Now& now, const std::string& key, crdt::WallTi
   const std::string row = std::to_string(core_.repository.head());
   crdt::Edit edit(**document, core_.self, {crdt::request_id_of({"purge", key, row}), ""},
                   {now.wall.time_since_epoch().count()}, core_.repository.previous_context(key));
-  slack::incident::purge_incident(edit, before);
+  if (const slack::PurgeRule* rule = slack::app_hooks().purge_rule(key)) rule->purge(edit, before);
   const std::size_t marks = crdt::expire_all_handled(edit, {slack_says.time_since_epoch().count()});
   if (edit.empty()) return marks == 0;
   const crdt::Change change{{{key, edit.finish()}}, {}};

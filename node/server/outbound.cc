@@ -4,8 +4,7 @@
 #include <utility>
 
 #include "node/os/clock.h"
-#include "slack/webhooks/feature.h"
-#include "slack/work/outbox.h"
+#include "slack/features.h"
 
 namespace node {
 namespace {
@@ -69,7 +68,7 @@ crdt::Result<void> OutboundServices::open_pictures(boost::asio::io_context& io,
                                                    const Config& config) {
   PictureOptions options;
   options.slack = config.slack_api;
-  options.allow_private_addresses = config.allow_private_addresses;
+  options.allow_private_addresses = config.replica.app.personas.allow_private_addresses;
   if (s3_) options.s3_download = s3_picture_source(io, *s3_);
   options.on_download = [this](double ms) { record({slack::Metric::kPictureFetch, ms}); };
   auto service = PictureService::open(io, options, [this](PictureAnswer answer) {
@@ -85,10 +84,8 @@ PostClient& OutboundServices::post_client() {
   if (posts_) return *posts_;
   const auto trust = TlsTrust::load();
   if (!trust) log_.write(Level::kError, "webhooks cannot use HTTPS: " + trust.error().message);
-  constexpr std::size_t kActiveMax =
-      slack::webhooks::kEndpointsMax * slack::work::kRequestsInFlightMax;
   posts_ = std::make_unique<PostClient>(
-      io_, trust ? *trust : TlsTrust(), kActiveMax,
+      io_, trust ? *trust : TlsTrust(), slack::app_hooks().requests_max,
       [this](PostAnswer answer) { static_cast<void>(intake_.submit(std::move(answer))); });
   return *posts_;
 }

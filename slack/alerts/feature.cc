@@ -5,6 +5,7 @@
 
 #include "slack/alerts/intake.h"
 #include "slack/alerts/reconcile.h"
+#include "slack/alerts/rules.h"
 #include "slack/alerts/unmatched.h"
 #include "slack/incident/links/links.h"
 #include "slack/incident/settings/store.h"
@@ -36,15 +37,17 @@ class AlertFeature final : public Feature {
                     kAlertBodyBytesMax}},
         .key_prefixes = {kGroupKeyPrefix, kUnmatchedKey, kChannelKeyPrefix},
         .initial_rows = 10'000,  // As for boards.
-        .counters = {
-            {"alert_deliveries", "Deliveries of alerts that were accepted."},
-            {"alert_deliveries_invalid", "Deliveries of alerts that had an invalid body."},
-            {"alert_deliveries_ignored", "Deliveries in which rules ignored every alert."},
-            {"alert_deliveries_capped", "Deliveries that went to the summary of an alert storm."},
-            {"alert_incidents_opened", "Incidents that alerts opened."},
-            {"alert_incidents_merged", "Duplicate incidents of an alert group that were merged."},
-            {"alerts_fired", "Firing alerts that were put on a timeline."},
-            {"alerts_resolved", "Resolved alerts that were put on a timeline."}}};
+        .counters = {{"alert_deliveries", "Deliveries of alerts that were accepted."},
+                     {"alert_deliveries_invalid", "Deliveries of alerts that had an invalid body."},
+                     {"alert_deliveries_ignored", "Deliveries in which rules ignored every alert."},
+                     {"alert_deliveries_capped",
+                      "Deliveries that went to the summary of an alert storm."},
+                     {"alert_incidents_opened", "Incidents that alerts opened."},
+                     {"alert_incidents_merged",
+                      "Duplicate incidents of an alert group that were merged."},
+                     {"alerts_fired", "Firing alerts that were put on a timeline."},
+                     {"alerts_resolved", "Resolved alerts that were put on a timeline."}},
+        .hooks = {.shared_keys = {rules_key()}}};
   }
 
   void start(FeatureContext& context) override {

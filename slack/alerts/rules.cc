@@ -6,6 +6,7 @@
 #include "slack/inbound/read_id.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/grammar/command.h"
+#include "slack/incident/hooks.h"
 #include "slack/json/json_reader.h"
 #include "slack/json/value_reader.h"
 #include "slack/text/ascii.h"
@@ -112,6 +113,20 @@ Rule read_rule(const ValueReader& item) {
   return rule;
 }
 
+// An alert opens its incident even if the rule's severity or playbook does not exist.
+void review_rules(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  const auto settings = parse_settings(preview.value(kSettingsKey));
+  const auto rules = parse_rules(preview.value(kRulesKey));
+  for (std::size_t i = 0; settings && rules && i < rules->rules.size(); ++i) {
+    const Rule& rule = rules->rules[i];
+    const std::string path = "$.alerts.rules[" + std::to_string(i) + ']';
+    warn_unless_severity(*settings, path + ".severity", rule.severity, warnings);
+    const std::string key = std::string(kPlaybookKeyPrefix) + rule.playbook;
+    if (rule.playbook.empty() || preview.value(key) != "null") continue;
+    warnings.push_back(path + ".playbook: there is no playbook \"" + rule.playbook + '"');
+  }
+}
+
 }  // namespace
 
 const Rule& Rules::rule_for(const Labels& labels) const {
@@ -144,11 +159,11 @@ crdt::Result<Rules> parse_rules(std::string_view json) {
   return rules;
 }
 
-const Severity* find_severity(const Settings& settings, std::string_view word) {
-  const auto found = std::ranges::find_if(settings.severities, [&](const Severity& severity) {
-    return severity.name == word || to_lower(severity.label) == word;
-  });
-  return found == settings.severities.end() ? nullptr : &*found;
+SharedKey rules_key() {
+  const auto validate = [](std::string_view, std::string_view json) {
+    return error_of(parse_rules(json));
+  };
+  return {.key = kRulesKey, .validate = validate, .section = "alerts", .review = review_rules};
 }
 
 const Severity* severity_for(const Settings& settings, const Rule& rule, const Labels& labels) {

@@ -9,6 +9,7 @@
 
 #include "slack/alerts/payload.h"
 #include "slack/alerts/scope.h"
+#include "slack/hooks/hooks.h"
 #include "slack/incident/model/channel_key.h"
 #include "slack/incident/settings/settings.h"
 
@@ -44,9 +45,8 @@ struct Rules {
 
 // An error starts with the JSON path of the invalid value.
 [[nodiscard]] crdt::Result<Rules> parse_rules(std::string_view json);
+[[nodiscard]] SharedKey rules_key();
 
-// Returns the severity that has this name or label, or nullptr.
-[[nodiscard]] const Severity* find_severity(const Settings& settings, std::string_view word);
 // Returns the rule's severity, or else the one for the alert's "severity" label, or nullptr.
 [[nodiscard]] const Severity* severity_for(const Settings& settings, const Rule& rule,
                                            const Labels& labels);

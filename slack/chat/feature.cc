@@ -7,6 +7,7 @@
 #include "slack/chat/front/interactions.h"
 #include "slack/chat/front/message_events.h"
 #include "slack/chat/notify/feature.h"
+#include "slack/incident/hooks.h"
 #include "slack/incident/links/links.h"
 
 namespace slack::chat {
@@ -33,7 +34,8 @@ class IncidentFeature final : public Feature {
                    "pin_removed", "reaction_added", "reaction_removed"},
         .bot_scopes = {"app_mentions:read", "channels:history", "channels:read", "chat:write",
                        "commands", "files:write", "groups:history", "groups:read", "im:write",
-                       "pins:read", "reactions:read", "users:read"}};
+                       "pins:read", "reactions:read", "users:read"},
+        .hooks = incident_hooks()};
   }
 
   void start(FeatureContext& context) override { services_.emplace(context, *shared_); }

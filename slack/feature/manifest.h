@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "slack/feature/route.h"
+#include "slack/hooks/hooks.h"
 
 namespace slack {
 
@@ -66,6 +67,8 @@ struct Manifest {
   // If set, a peer without OAuth settings runs the feature but does not announce it, so that peers
   // with those settings never leave work to it.
   bool prefers_oauth = false;
+
+  Hooks hooks{};
 };
 
 }  // namespace slack

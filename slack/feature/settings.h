@@ -14,6 +14,7 @@ struct PersonaSettings {
   std::size_t dead_letter_size = 1'000;  // Per workspace.
   // How often each connected user's profile is read to find missed events.
   std::chrono::seconds sweep_every{900};
+  bool allow_private_addresses = false;  // For picture URLs.
 };
 
 // A receiver of outgoing webhooks.

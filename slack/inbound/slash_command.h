@@ -3,8 +3,10 @@
 
 #include <functional>
 #include <optional>
+#include <string>
 #include <string_view>
 
+#include "crdt/base/result.h"
 #include "slack/inbound/request.h"
 
 namespace slack {
@@ -22,6 +24,10 @@ using FieldReader = std::function<std::string_view(std::string_view name)>;
 [[nodiscard]] inline bool is_user_id(std::string_view id) {
   return id.starts_with('U') || id.starts_with('W');
 }
+
+// Reads a typed id, and returns it in upper case. `kinds` lists its possible first letters: "UW" for a user and "TE" for a workspace. An id has 2 to 32 letters and digits, so an empty field is an error here.
+// Lower case is accepted only with a digit, so that a name such as "wendy" is refused.
+[[nodiscard]] crdt::Result<std::string> parse_id(std::string_view text, std::string_view kinds);
 
 // Rejects a team, channel or user id that cannot be part of a key.
 [[nodiscard]] std::optional<Rejection> validate_ids(const SlashCommand& command);

@@ -3,6 +3,7 @@
 
 #include "slack/feature/feature.h"
 #include "slack/incident/settings/store.h"
+#include "slack/models/hooks.h"
 #include "slack/models/read_models.h"
 #include "slack/models/routes.h"
 
@@ -17,7 +18,8 @@ class ModelFeature final : public Feature {
     return {.name = "models",
             .routes = model_routes(),
             .key_prefixes = {kModelDocumentPrefix, kReplayDocumentPrefix, kSettingsDocument},
-            .initial_rows = 0};
+            .initial_rows = 0,
+            .hooks = model_hooks()};
   }
 
   void start(FeatureContext& context) override {

@@ -9,6 +9,7 @@
 #include "slack/persona/front/self_service.h"
 #include "slack/persona/front/status_events.h"
 #include "slack/persona/front/views.h"
+#include "slack/persona/hooks.h"
 #include "slack/persona/model/picture_document.h"
 #include "slack/persona/work/worker.h"
 
@@ -45,7 +46,8 @@ class PersonaFeature final : public Feature {
                          {"persona_photos_set", "Profile photos written."},
                          {"persona_refusals", "Profile calls that Slack refused for good."},
                          {"persona_sweep_repairs", "Missed profile changes that the sweep found."}},
-            .prefers_oauth = true};
+            .prefers_oauth = true,
+            .hooks = persona_hooks()};
   }
 
   void start(FeatureContext& context) override { parts_.emplace(context); }

@@ -9,6 +9,7 @@
 #include "crdt/base/deadline.h"
 #include "slack/feature/timeline_key.h"
 #include "slack/webhooks/collector.h"
+#include "slack/webhooks/hooks.h"
 #include "slack/webhooks/listing.h"
 
 namespace slack::webhooks {
@@ -30,7 +31,8 @@ class ListingFeature final : public Feature {
     return {.name = "webhooks",
             .routes = {{"GET", "/api/v1/webhooks", Access::kReader,
                         "the outgoing webhooks and their failures"}},
-            .counters = {kWebhookCounters.begin(), kWebhookCounters.end()}};
+            .counters = {kWebhookCounters.begin(), kWebhookCounters.end()},
+            .hooks = webhook_hooks()};
   }
 
   void start(FeatureContext& context) override { context_ = &context; }

@@ -21,8 +21,8 @@ const std::vector<std::string_view> kFolderOrder = {
     "gossip/link", "gossip/cluster", "gossip/send", "gossip/recovery", "gossip/receive",
     "gossip/peer",
 
-    "slack/text", "slack/json", "slack/inbound", "slack/outbound", "slack/feature", "slack/work",
-    "slack/users", "slack/incident/vocabulary", "slack/incident/grammar",
+    "slack/text", "slack/json", "slack/inbound", "slack/outbound", "slack/hooks", "slack/feature",
+    "slack/work", "slack/users", "slack/incident/vocabulary", "slack/incident/grammar",
     "slack/incident/settings", "slack/incident/model", "slack/incident/links",
     "slack/incident/change", "slack/incident/fold", "slack/incident/view", kLastLibrary,
     "slack/chat/board", "slack/chat/notify", "slack/chat/front", "slack/api/index",
@@ -84,6 +84,10 @@ bool may_include(std::string_view path, std::string_view header) {
   const bool between_features = !feature_of(path).empty() && !feature_of(header).empty();
   if (between_features && feature_of(path) != feature_of(header)) return false;
   if (between_features && header.ends_with("/scope.h")) return true;
+  // The server reaches features only through their manifests.
+  if (path.starts_with("node/") && !feature_of(header).empty()) {
+    return position_of_file(path) > position_of_folder("node/server");
+  }
   if (path.starts_with("node/") && header.starts_with("slack/fake/")) {
     return path.starts_with("node/demo/") || path.starts_with("node/bench/");
   }

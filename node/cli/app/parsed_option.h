@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "crdt/base/result.h"
+#include "slack/inbound/slash_command.h"
 #include "slack/persona/input/fields.h"
 
 namespace node::cli {
@@ -26,7 +27,7 @@ inline CLI::Option* add_parsed_option(CLI::App& command, const std::string& name
 inline void add_team_option(
     CLI::App& command, std::string& team,
     const std::string& help = "The workspace id; optional if the peer is configured for only one") {
-  const auto parse = [](std::string_view text) { return slack::persona::parse_id(text, "TE"); };
+  const auto parse = [](std::string_view text) { return slack::parse_id(text, "TE"); };
   add_parsed_option(command, "--team", team, parse, help);
 }
 

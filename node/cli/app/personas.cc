@@ -8,6 +8,7 @@
 #include "node/cli/app/persona_export.h"
 #include "node/cli/common/status_table.h"
 #include "node/os/log.h"
+#include "slack/inbound/slash_command.h"
 #include "slack/persona/input/emoji.h"
 
 namespace node::cli {
@@ -25,7 +26,7 @@ struct PersonaSelection {
 };
 
 crdt::Result<std::string> parse_user_option(std::string_view text) {
-  return slack::persona::parse_id(text, "UW");
+  return slack::parse_id(text, "UW");
 }
 
 // Joins the members that are not empty.

@@ -22,7 +22,6 @@
 #include "node/cli/diagnose/doctor_report.h"
 #include "node/cli/diagnose/doctor_slack.h"
 #include "node/cli/diagnose/doctor_socket.h"
-#include "node/cli/diagnose/doctor_webhooks.h"
 #include "node/cli/diagnose/member_states.h"
 #include "node/config/config.h"
 #include "node/core/display_text.h"
@@ -31,6 +30,8 @@
 #include "node/findings/status.h"
 #include "node/findings/storage.h"
 #include "node/os/text_file.h"
+#include "slack/features.h"
+#include "slack/json/json_reader.h"
 
 namespace node::cli {
 namespace {
@@ -140,8 +141,10 @@ class Examination {
     if (const auto metrics = client.call("GET", "/metrics")) {
       report_.add(check_socket_mode(metrics->body));
     }
-    if (const auto webhooks = client.call("GET", "/api/v1/webhooks")) {
-      report_.add(check_webhooks(webhooks->body));
+    for (const slack::HealthCheck& check : slack::app_hooks().health_checks) {
+      if (const auto response = client.call("GET", std::string(check.path))) {
+        report_.add(check.check(slack::parse_json(response->body).value_or(nlohmann::json())));
+      }
     }
     if (config_) {
       const nlohmann::json& system = fields::child(status, "system");

@@ -148,6 +148,13 @@ std::string Settings::severity_label(std::string_view name) const {
   return name.empty() ? "" : "SEV" + std::string(name);
 }
 
+const Severity* find_severity(const Settings& settings, std::string_view word) {
+  const auto found = std::ranges::find_if(settings.severities, [&](const Severity& severity) {
+    return severity.name == word || to_lower(severity.label) == word;
+  });
+  return found == settings.severities.end() ? nullptr : &*found;
+}
+
 crdt::Result<Settings> parse_settings(std::string_view json) {
   const auto parsed = parse_json(json);
   if (!parsed) return crdt::Error("$: expected JSON");

@@ -84,4 +84,7 @@ inline constexpr std::string_view kSettingNameRule =
 [[nodiscard]] crdt::Result<Settings> parse_settings(std::string_view json);
 [[nodiscard]] crdt::Result<Playbook> parse_playbook(std::string_view name, std::string_view json);
 
+// Returns the severity that has this name or label, or nullptr.
+[[nodiscard]] const Severity* find_severity(const Settings& settings, std::string_view word);
+
 }  // namespace slack::incident

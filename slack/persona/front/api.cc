@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/inbound/slash_command.h"
 #include "slack/persona/front/overview.h"
 #include "slack/persona/input/emoji.h"
 #include "slack/persona/model/picture_document.h"

@@ -84,19 +84,4 @@ crdt::Result<std::string> parse_picture_source(std::string_view text, Sources al
                      " bytes");
 }
 
-crdt::Result<std::string> parse_id(std::string_view text, std::string_view kinds) {
-  constexpr std::size_t kIdCharsMax = 32;
-  text = trim_typed(text);
-  std::string id(text);
-  for (char& c : id) c = is_lower(c) ? static_cast<char>(c - 'a' + 'A') : c;
-  const bool is_word = id != text && std::none_of(id.begin(), id.end(), is_digit);
-  if (id.size() >= 2 && id.size() <= kIdCharsMax && !is_word &&
-      kinds.find(id.front()) != std::string_view::npos &&
-      std::all_of(id.begin(), id.end(), [](char c) { return is_upper(c) || is_digit(c); })) {
-    return {boost::system::in_place_value, std::move(id)};
-  }
-  return crdt::Error(quote_typed(text) + " is not a Slack id such as " +
-                     std::string(kinds.substr(0, 1)) + "012AB3CD");
-}
-
 }  // namespace slack::persona

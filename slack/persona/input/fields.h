@@ -28,9 +28,4 @@ enum class Sources {
 [[nodiscard]] crdt::Result<std::string> parse_picture_source(std::string_view text,
                                                              Sources allowed);
 
-// Returns the id in upper case. `kinds` lists its possible first letters: "UW" for a user and "TE"
-// for a workspace. An id has 2 to 32 letters and digits, so an empty field is an error here.
-// Lower case is accepted only with a digit, so that a name such as "wendy" is refused.
-[[nodiscard]] crdt::Result<std::string> parse_id(std::string_view text, std::string_view kinds);
-
 }  // namespace slack::persona

@@ -94,7 +94,7 @@ TEST_F(ConfigSections, ReadsPersonaAndMetricSettings) {
   EXPECT_EQ(config.replica.app.personas.queue_size, 10U);
   EXPECT_EQ(config.replica.app.personas.dead_letter_size, 11U);
   EXPECT_EQ(config.replica.app.personas.sweep_every.count(), 12);
-  EXPECT_TRUE(config.allow_private_addresses);
+  EXPECT_TRUE(config.replica.app.personas.allow_private_addresses);
   EXPECT_FALSE(config.telemetry.csv);
   EXPECT_EQ(config.telemetry.disabled,
             node::MetricSet().set(node::metric_index(slack::Metric::kEventParsing)));

@@ -7,7 +7,7 @@
 
 #include "slack/alerts/rules.h"
 #include "slack/alerts/wording.h"
-#include "slack/config_keys.h"
+#include "slack/features.h"
 #include "slack/incident/view/narrate.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/markup.h"
@@ -88,7 +88,7 @@ TEST(AlertRules, AnErrorStartsWithThePathOfItsValue) {
       {R"({"rules": [{"workspace": "acme"}]})", "$.rules[0].workspace: "},
       {R"({"storm": {"minutes": 0}})", "$.storm.minutes: "}};
   for (const auto& [json, start] : cases) {
-    const auto checked = validate_config(kRulesKey, json);
+    const auto checked = app_hooks().validate(kRulesKey, json);
     ASSERT_FALSE(checked) << json;
     EXPECT_THAT(checked.error().message, testing::StartsWith(start));
   }

@@ -1,5 +1,5 @@
 #include "slack/incident/settings/settings.h"
-#include "slack/config_keys.h"
+#include "slack/features.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -46,15 +46,16 @@ TEST(IncidentSettings, NamesThePathOfAnInvalidValue) {
       {R"({"severities": [{"name": "a b", "label": "A"}]})", "$.severities[0].name:"},
       {R"({"reactions": {"take": "pushpin"}})", "$.reactions: two actions use :pushpin:"}};
   for (const auto& [json, message] : cases) {
-    const auto checked = validate_config(kSettingsKey, json);
+    const auto checked = app_hooks().validate(kSettingsKey, json);
     ASSERT_FALSE(checked) << json;
     EXPECT_THAT(checked.error().message, StartsWith(message));
   }
-  EXPECT_THAT(validate_config("incident/playbooks/db", R"({"tasks": ["a", ""]})").error().message,
-              StartsWith("$.tasks[1]:"));
-  EXPECT_FALSE(validate_config("incident/playbooks/My.Book", R"({"tasks": ["a"]})"));
-  EXPECT_TRUE(validate_config("incident/playbooks/db", "null"));
-  EXPECT_TRUE(validate_config("incident/other", "7"));
+  EXPECT_THAT(
+      app_hooks().validate("incident/playbooks/db", R"({"tasks": ["a", ""]})").error().message,
+      StartsWith("$.tasks[1]:"));
+  EXPECT_FALSE(app_hooks().validate("incident/playbooks/My.Book", R"({"tasks": ["a"]})"));
+  EXPECT_TRUE(app_hooks().validate("incident/playbooks/db", "null"));
+  EXPECT_TRUE(app_hooks().validate("incident/other", "7"));
 }
 
 RC_GTEST_PROP(IncidentSettingsLaws, AnyValueAnywhereIsReadOrRefusedWithItsPath, ()) {

@@ -1,0 +1,22 @@
+// One result of a health check, as `muster doctor` and the console show it.
+// docs/guides/troubleshoot.md lists the codes.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace slack {
+
+// `what` and `todo` are sentences without the final period.
+struct Finding {
+  std::string name;   // A stable code, such as "wrong-secret".
+  std::string what;   // What is wrong, and its effect.
+  std::string todo;   // What the operator should do.
+  bool wrong = true;  // False for a note: a state that is deliberate, optional or brief.
+
+  bool operator==(const Finding&) const = default;
+};
+
+using Findings = std::vector<Finding>;
+
+}  // namespace slack

@@ -1,0 +1,30 @@
+#include "slack/hooks/hooks.h"
+
+namespace slack {
+
+void Hooks::add(const Hooks& other) {
+  const auto append = [](auto& all, const auto& more) {
+    all.insert(all.end(), more.begin(), more.end());
+  };
+  append(shared_keys, other.shared_keys);
+  append(config_sections, other.config_sections);
+  append(purge_rules, other.purge_rules);
+  append(health_checks, other.health_checks);
+  requests_max += other.requests_max;
+}
+
+crdt::Result<void> Hooks::validate(std::string_view key, std::string_view json) const {
+  for (const SharedKey& shared : shared_keys) {
+    if (shared.covers(key)) return shared.validate(key.substr(shared.key.size()), json);
+  }
+  return {};
+}
+
+const PurgeRule* Hooks::purge_rule(std::string_view document_key) const {
+  for (const PurgeRule& rule : purge_rules) {
+    if (document_key.starts_with(rule.key_prefix)) return &rule;
+  }
+  return nullptr;
+}
+
+}  // namespace slack

@@ -1,0 +1,131 @@
+// What a feature adds to the parts of a peer that all features share. See docs/design/features.md.
+//
+// Hooks are pure functions. They apply on every peer and in the command line tools, whether or not
+// the feature runs there.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <map>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/base/instant.h"
+#include "crdt/base/result.h"
+#include "slack/hooks/finding.h"
+
+namespace crdt {
+class Document;
+class Edit;
+class Repository;
+}  // namespace crdt
+
+namespace slack {
+
+class ValueReader;
+struct AppSettings;
+
+// The shared keys as `muster apply` would leave them.
+struct ApplyPreview {
+  const nlohmann::json& file;
+  std::map<std::string, std::string, std::less<>> values{};  // JSON text by key.
+
+  // Returns "null" for a key that is not set.
+  [[nodiscard]] std::string_view value(std::string_view key) const {
+    const auto found = values.find(key);
+    return found == values.end() ? "null" : std::string_view(found->second);
+  }
+};
+
+// A replicated configuration key, or a family of named ones.
+struct SharedKey {
+  std::string_view key;  // A family's ends with '/', and the name follows.
+  // Checks a value before it is stored. `name` is empty outside a family. An error starts with the
+  // JSON path of the invalid value.
+  crdt::Result<void> (*validate)(std::string_view name, std::string_view json) = nullptr;
+  std::string_view section{};  // Its key in a file for `muster apply`, if it has one.
+  std::size_t count_max = 0;   // Of a family's keys.
+  // Adds warnings about valid values that will not work as intended.
+  void (*review)(const ApplyPreview&, std::vector<std::string>& warnings) = nullptr;
+
+  [[nodiscard]] bool is_family() const { return key.ends_with('/'); }
+  [[nodiscard]] bool covers(std::string_view other) const {
+    return is_family() ? other.starts_with(key) : other == key;
+  }
+};
+
+// The parts of loading a configuration that are not pure. Errors go to the file's reader.
+class ConfigServices {
+ public:
+  using UseSecret = std::function<crdt::Result<void>(const std::string& secret)>;
+
+  virtual ~ConfigServices() = default;
+
+  // Reads the settings `name`_file and `name`_env. Calls `use` after the whole file has been read,
+  // unless an optional secret is absent.
+  virtual void secret(ValueReader& section, const std::string& name, bool required,
+                      UseSecret use) = 0;
+  // Reads the settings "url" and "allow_http". The URL keeps its query and its trailing slash.
+  [[nodiscard]] virtual std::string url(ValueReader& section) = 0;
+};
+
+// A top-level key of a peer's configuration file.
+struct ConfigSection {
+  struct Setting {
+    std::string_view path;  // Such as "personas.queue_size". A list is one setting.
+    // Applies a changed value to a running peer. Null if a change needs a restart.
+    void (*adopt)(AppSettings& running, const AppSettings& loaded) = nullptr;
+  };
+
+  std::string_view key;
+  // Reads `key` from the root of the file, even if it is absent.
+  void (*load)(ValueReader& root, ConfigServices&, AppSettings&) = nullptr;
+  std::vector<Setting> settings{};  // All that `load` reads.
+};
+
+// Documents with a channel's content, which `muster forget --channel` removes.
+struct PurgeRule {
+  std::string_view key_prefix;
+  // Returns the keys of the channel's documents. They start with `key_prefix`, and need not exist.
+  crdt::Result<std::vector<std::string>> (*documents)(crdt::Repository&,
+                                                      const std::string& installation,
+                                                      const std::string& channel) = nullptr;
+  // Returns the time of the newest content that `purge` could remove.
+  std::optional<crdt::WallTime> (*newest)(const crdt::Document&) = nullptr;
+  // Removes the content from before a time, and returns the number of tasks in it. It runs again
+  // whenever the document changes.
+  std::size_t (*purge)(crdt::Edit&, crdt::WallTime before) = nullptr;
+};
+
+// A check of `muster doctor`.
+struct HealthCheck {
+  std::string_view path;  // An admin route to GET.
+  // The peer may be older and lack the route, so `response` can be any value.
+  Findings (*check)(const nlohmann::json& response) = nullptr;
+};
+
+struct Hooks {
+  std::vector<SharedKey> shared_keys{};
+  std::vector<ConfigSection> config_sections{};
+  std::vector<PurgeRule> purge_rules{};
+  std::vector<HealthCheck> health_checks{};
+  std::size_t requests_max = 0;  // Concurrent HTTP requests to other servers than Slack.
+
+  void add(const Hooks& other);
+  // Checks the value of a shared key. Accepts any value for a key that no feature lists.
+  [[nodiscard]] crdt::Result<void> validate(std::string_view key, std::string_view json) const;
+  // Returns nullptr if no rule covers the document.
+  [[nodiscard]] const PurgeRule* purge_rule(std::string_view document_key) const;
+};
+
+// Turns the result of a parser into that of SharedKey::validate.
+template <class T>
+[[nodiscard]] crdt::Result<void> error_of(const crdt::Result<T>& parsed) {
+  if (!parsed) return parsed.error();
+  return {};
+}
+
+}  // namespace slack
