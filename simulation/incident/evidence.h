@@ -60,6 +60,13 @@ struct CreatedChannel {
   std::string name;
 };
 
+// A responder's profile in Slack, and their document in the directory.
+struct StoredPerson {
+  std::string name;
+  std::string time_zone;
+  crdt::Document document;
+};
+
 struct IncidentEvidence {
   std::map<crdt::RequestId, SentRequest> requests;
   std::vector<NoticePost> posts;  // In the order of sending.
@@ -69,8 +76,10 @@ struct IncidentEvidence {
   // A destroyed store held the only copy of a change to these documents, or of these requests.
   std::set<std::string> lost_documents;
   std::set<crdt::RequestId> lost_requests;
+  bool far_clocks = false;  // A clock may have been years off.
 
   std::vector<StoredIncident> incidents;
+  std::map<std::string, StoredPerson> people;
   // What Slack shows, by channel, and by user for DMs.
   std::map<std::string, std::vector<slack::fake::ChannelMessage>> messages;
 

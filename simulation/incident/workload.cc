@@ -12,6 +12,7 @@
 #include "slack/incident/model/notice_record.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/form.h"
+#include "slack/users/people.h"
 
 namespace simulation {
 namespace {
@@ -83,7 +84,12 @@ IncidentWorkload::IncidentWorkload(const Plan& plan, Cluster& cluster, Scheduler
 
 void IncidentWorkload::schedule() {
   if (!enabled()) return;
-  for (std::uint64_t i = 0; i < kResponders; ++i) slack_.users().add({.id = responder(i)});
+  for (std::uint64_t i = 0; i < kResponders; ++i) {
+    slack_.users().add({.id = responder(i),
+                        .real_name = "Responder " + std::to_string(i + 1),
+                        .time_zone = "Etc/GMT+" + std::to_string(i + 1)});
+  }
+  observed_.far_clocks = plan_.options.faults.contains(FaultKind::kFarClock);
   for (std::uint64_t i = 0; i < plan_.options.incidents; ++i) {
     const std::string channel = incident_channel(i);
     channels_.insert(channel);
@@ -284,6 +290,11 @@ IncidentEvidence IncidentWorkload::evidence(NodeIndex node) {
   evidence.messages[std::string(kAnnouncementsChannel)] = slack_.messages(kAnnouncementsChannel);
   for (std::uint64_t i = 0; i < kResponders; ++i) {
     evidence.messages[responder(i)] = slack_.direct_messages(responder(i));
+    const slack::fake::SlackUser& user = slack_.users().at(responder(i));
+    const std::string key = std::string(slack::users::kPersonKeyPrefix) + user.id;
+    if (auto document = stored_document(cluster_.store(node), key)) {
+      evidence.people[user.id] = {user.real_name, user.time_zone, *std::move(document)};
+    }
   }
   return evidence;
 }

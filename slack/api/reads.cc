@@ -110,10 +110,13 @@ RouteResponse get_people(const ApiRequest& call) {
   for (const std::string& key :
        call.context.document_keys(users::kPersonKeyPrefix, {}, caller.guest ? 0 : kPeopleReadMax)) {
     const std::string id = key.substr(users::kPersonKeyPrefix.size());
-    const users::Person person = users::find_person(call.context, id).value_or(users::Person{});
-    const bool colleague = caller.user.empty() || person.installation == caller.team ||
-                           person.installation == caller.enterprise;
-    if (!colleague || person.name.empty()) continue;
+    users::Person person;
+    for (const auto& [path, entry] : users::find_person_entries(call.context, id)) {
+      const bool colleague = caller.user.empty() || entry.installation == caller.team ||
+                             entry.installation == caller.enterprise;
+      if (colleague && person.name.empty()) person = entry;
+    }
+    if (person.name.empty()) continue;
     if (casefold(person.name + ' ' + id).find(wanted) == std::string::npos) continue;
     people.push_back({{"id", id}, {"name", person.name}});
     if (people.size() == kPeopleListedMax) break;

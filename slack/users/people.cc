@@ -1,49 +1,89 @@
 #include "slack/users/people.h"
 
-#include <nlohmann/json.hpp>
+#include <algorithm>
 
 #include "slack/feature/packed.h"
 #include "slack/inbound/slash_command.h"
-#include "slack/json/json_reader.h"
 #include "slack/text/utf8.h"
 
 namespace slack::users {
 namespace {
 
-constexpr std::string_view kPersonFactsPath = "facts";
-constexpr std::size_t kPersonNameBytesMax = 320;  // Slack allows 80 characters.
+constexpr std::string_view kFirstEntryPath = "facts";
+constexpr std::string_view kOtherEntryPrefix = "via/";  // Sorts after kFirstEntryPath.
+constexpr std::size_t kPersonNameBytesMax = 320;        // Slack allows 80 characters.
+constexpr std::size_t kTimeZoneBytesMax = 64;           // The longest IANA name has 32.
+
+auto entry_of_installation(const PersonEntries& entries, std::string_view installation) {
+  return std::ranges::find_if(
+      entries, [&](const auto& entry) { return entry.second.installation == installation; });
+}
+
+void add_person_entry(crdt::Edit& edit, PersonEntries entries, const Person& person) {
+  if (entries.erase(std::string(kFirstEntryPath)) == 0) {
+    edit.write(kFirstEntryPath, pack(person));
+    return;
+  }
+  while (entries.size() + 1 >= kPersonEntriesMax) {
+    const auto oldest =
+        std::ranges::min_element(entries, {}, [](const auto& entry) { return entry.second.asked; });
+    edit.remove(oldest->first);
+    entries.erase(oldest);
+  }
+  edit.write(std::string(kOtherEntryPrefix) + person.installation, pack(person));
+}
 
 }  // namespace
 
-std::optional<Person> find_person(FeatureContext& context, std::string_view user) {
-  if (!is_slack_id(user)) return std::nullopt;
-  const auto document = context.copy_of(std::string(kPersonKeyPrefix).append(user));
-  const crdt::Leaf* facts = document ? document->winner(kPersonFactsPath) : nullptr;
-  return facts == nullptr ? std::nullopt : std::optional(unpack<Person>(facts->value));
-}
-
-void store_person(FeatureContext& context, const std::string& id, const std::string& installation,
-                  const std::string& name) {
-  Person person{to_valid_utf8(name.substr(0, kPersonNameBytesMax)), installation,
-                context.slack_time()};
-  if (person.name.empty()) person.name = find_person(context, id).value_or(Person{}).name;
-  context.update(std::string(kPersonKeyPrefix) + id, person.asked,
-                 [&](crdt::Edit& edit) { edit.write(kPersonFactsPath, pack(person)); });
-}
-
-std::string real_name_of(const nlohmann::json& user) {
-  for (std::string name :
-       {string_at(child(user, "profile"), "real_name"), string_at(user, "real_name"),
-        string_at(child(user, "profile"), "display_name"), string_at(user, "name")}) {
-    if (!name.empty()) return name;
+PersonEntries read_person_entries(const crdt::Document& document) {
+  PersonEntries entries;
+  for (const auto& [name, leaves] : document.groups()) {
+    for (const crdt::Leaf& leaf : leaves) {
+      if (leaf.path != kFirstEntryPath && !leaf.path.starts_with(kOtherEntryPrefix)) continue;
+      if (&leaf == document.winner(leaf.path)) entries[leaf.path] = unpack<Person>(leaf.value);
+    }
   }
-  return {};
+  return entries;
+}
+
+PersonEntries find_person_entries(FeatureContext& context, std::string_view user) {
+  if (!is_slack_id(user)) return {};
+  const auto document = context.copy_of(std::string(kPersonKeyPrefix).append(user));
+  return document ? read_person_entries(*document) : PersonEntries();
+}
+
+std::optional<Person> find_person(FeatureContext& context, std::string_view user,
+                                  std::string_view installation) {
+  const PersonEntries entries = find_person_entries(context, user);
+  const auto found = entry_of_installation(entries, installation);
+  return found == entries.end() ? std::nullopt : std::optional(found->second);
+}
+
+void store_person(FeatureContext& context, const std::string& user, Person person) {
+  if (!is_slack_id(user)) return;
+  person.name = to_valid_utf8(person.name.substr(0, kPersonNameBytesMax));
+  if (person.time_zone.size() > kTimeZoneBytesMax) person.time_zone.clear();
+  person.asked = context.slack_time();
+  context.update(std::string(kPersonKeyPrefix) + user, person.asked, [&](crdt::Edit& edit) {
+    const PersonEntries entries = read_person_entries(edit.document());
+    const auto own = entry_of_installation(entries, person.installation);
+    if (own == entries.end()) return add_person_entry(edit, entries, person);
+    const Person& stored = own->second;
+    if (person.name.empty()) person.name = stored.name;
+    if (person.time_zone.empty()) person.time_zone = stored.time_zone;
+    const bool same = person.name == stored.name && person.time_zone == stored.time_zone;
+    if (!same || stored.stale_at(person.asked)) edit.write(own->first, pack(person));
+  });
 }
 
 const std::string& NameCache::operator()(std::string_view id) {
   const auto known = names_.find(id);
   if (known != names_.end()) return known->second;
-  return names_[std::string(id)] = find_person(context_, id).value_or(Person{}).name;
+  Person newest;
+  for (const auto& [path, person] : find_person_entries(context_, id)) {
+    if (!person.name.empty() && person.asked >= newest.asked) newest = person;
+  }
+  return names_[std::string(id)] = newest.name;
 }
 
 }  // namespace slack::users

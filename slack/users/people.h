@@ -1,39 +1,56 @@
-// The names of Slack users, stored so that the console can show them while Slack is down.
+// The replicated directory of Slack users, which supplies names while Slack is down.
 //
-// The document "person/<user>" has one path, "facts".
+// The document "person/<user>" has one entry for each installation that has asked Slack about the
+// user. The first is at the path "facts", which release 0.2.0 also reads and writes. The others are
+// at "via/<installation>". An entry holds no roles, so no access check can depend on a stale one.
 #pragma once
 
+#include <chrono>
+#include <cstddef>
+#include <functional>
 #include <map>
-#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <utility>
 
 #include "slack/feature/context.h"
 
 namespace slack::users {
 
 inline constexpr std::string_view kPersonKeyPrefix = "person/";
+// Only Slack Connect and Enterprise Grid give a user several. A further one replaces the oldest.
+inline constexpr std::size_t kPersonEntriesMax = 8;
 
 struct Person {
+  static constexpr std::chrono::days kFreshFor{7};
+
   std::string name;          // Empty if Slack would not say.
   std::string installation;  // Through which Slack was asked.
-  crdt::WallTime asked;
+  crdt::WallTime asked{};
+  std::string time_zone{};  // An IANA name. Empty if it is unknown.
 
-  static auto fields(auto& self) { return std::tie(self.name, self.installation, self.asked); }
+  static auto fields(auto& self) {
+    return std::tie(self.name, self.installation, self.asked, self.time_zone);
+  }
+
+  [[nodiscard]] bool stale_at(crdt::WallTime time) const { return asked + kFreshFor < time; }
 };
 
-// Leaves document pointers valid.
-[[nodiscard]] std::optional<Person> find_person(FeatureContext& context, std::string_view user);
-// An empty `name` keeps the stored one.
-void store_person(FeatureContext& context, const std::string& id, const std::string& installation,
-                  const std::string& name);
+using PersonEntries = std::map<std::string, Person>;  // By path.
 
-// The display name can be a persona, such as "Ann (on call)", so the real name comes first.
-[[nodiscard]] std::string real_name_of(const nlohmann::json& user);
+[[nodiscard]] PersonEntries read_person_entries(const crdt::Document& document);
+// Both leave document pointers valid.
+[[nodiscard]] PersonEntries find_person_entries(FeatureContext& context, std::string_view user);
+[[nodiscard]] std::optional<Person> find_person(FeatureContext& context, std::string_view user,
+                                                std::string_view installation);
 
-// Looks up each name once. The context must outlive it.
+// Writes only if the installation's entry is missing, different or stale. Sets `asked`. An empty
+// name or time zone keeps the stored one.
+void store_person(FeatureContext& context, const std::string& user, Person person);
+
+// Reads each user's newest name once. The context must outlive it.
 class NameCache {
  public:
   explicit NameCache(FeatureContext& context) : context_(context) {}

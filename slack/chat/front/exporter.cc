@@ -6,17 +6,9 @@
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/postmortem.h"
 #include "slack/json/json_reader.h"
-#include "slack/users/people.h"
+#include "slack/users/lookup.h"
 
 namespace slack::chat {
-namespace {
-
-std::string name_in(const nlohmann::json& answer) {
-  const std::string name = users::real_name_of(child(answer, "user"));
-  return name.empty() ? string_at(child(answer, "channel"), "name") : name;
-}
-
-}  // namespace
 
 bool Exporter::start(ExportRequest request) {
   if (running_ == kRunningMax) return false;
@@ -68,13 +60,19 @@ void Exporter::find_next_name(const JobPtr& job) {
                 });
   }
   const std::string id = job->unnamed.extract(job->unnamed.begin()).value();
-  const bool is_channel = id == job->channel;
-  context_.call_soon({installation, is_channel ? kChannelInfo : kUserInfo},
-                     json_text({{is_channel ? "channel" : "user", id}}),
-                     [this, job, id](const ApiOutcome& outcome) {
-                       if (outcome.transient()) return fail(*job, outcome.error);
-                       job->names[id] = name_in(outcome.json());
-                       find_next_name(job);
+  const auto named = [this, job, id](const std::string& name, const ApiOutcome& outcome) {
+    if (name.empty() && outcome.transient()) return fail(*job, outcome.error);
+    job->names[id] = name;
+    find_next_name(job);
+  };
+  if (id != job->channel) {
+    return users::lookup(
+        context_, {installation, id, users::Mode::kCached},
+        [named](const users::Answer& user) { named(user.person.name, user.outcome); });
+  }
+  context_.call_soon({installation, kChannelInfo}, json_text({{"channel", id}}),
+                     [named](const ApiOutcome& outcome) {
+                       named(string_at(child(outcome.json(), "channel"), "name"), outcome);
                      });
 }
 

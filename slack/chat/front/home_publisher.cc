@@ -8,7 +8,7 @@
 #include "slack/incident/view/home.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/json/json_reader.h"
-#include "slack/users/user_info.h"
+#include "slack/users/lookup.h"
 
 namespace slack::chat {
 namespace {
@@ -62,14 +62,10 @@ void HomePublisher::check_guest(const JobPtr& job) {
     }
   }
   if (job->outside.empty()) return draw(*job);
-  const auto on_user = [this, job](const ApiOutcome& outcome) {
-    if (outcome.verdict != ApiVerdict::kDone ||
-        users::is_outsider(child(outcome.json(), "user"), job->tenant)) {
-      job->outside.clear();
-    }
+  users::lookup(context_, {job->installation, job->user}, [this, job](const users::Answer& answer) {
+    if (!answer.membership || answer.membership->is_outsider(job->tenant)) job->outside.clear();
     check_next_channel(job);
-  };
-  context_.call_soon({job->installation, kUserInfo}, json_text({{"user", job->user}}), on_user);
+  });
 }
 
 void HomePublisher::check_next_channel(const JobPtr& job) {

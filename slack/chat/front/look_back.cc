@@ -42,11 +42,14 @@ Outcome show_past(Session& session, const ShowPast& show) {
   OffsetAt offset_at = [](crdt::WallTime) { return std::chrono::seconds(0); };
   MessageBuilder out;
   if (show.clock && !show.utc) {
-    const auto& lookup = session.look_up_sender();
-    if (lookup.waiting(context.now().steady)) return defer_reply();
-    if (lookup.result && *lookup.result) {
-      offset_at = [&context, user = **lookup.result](crdt::WallTime time) {
-        return context.utc_offset(user.time_zone, time).value_or(user.utc_offset);
+    const auto lookup = session.look_up_sender();
+    if (!lookup) return defer_reply();
+    const std::string& zone = lookup->person.time_zone;
+    const auto offset = lookup->membership ? std::optional(lookup->membership->utc_offset)
+                                           : context.utc_offset(zone, context.slack_time());
+    if (offset) {
+      offset_at = [&context, zone, offset](crdt::WallTime time) {
+        return context.utc_offset(zone, time).value_or(*offset);
       };
     } else {
       out.footer("Slack did not tell me your time zone, so I read the time as UTC.");
@@ -76,7 +79,7 @@ Outcome show_stats(Session& session, const ShowStats& show) {
   Services& services = session.services();
   const SlashCommand& sender = session.sender();
   const crdt::Instant now = session.context().now().steady;
-  const auto& lookup = session.look_up_sender();
+  const auto lookup = session.look_up_sender();
   const auto& answer = services.stats.get(sender.id, now, [&](const auto& deliver) {
     const bool all = show.period.count() == 0;
     if (services.shared.stats == nullptr) return;
@@ -87,14 +90,13 @@ Outcome show_stats(Session& session, const ShowStats& show) {
          .patience = kStatsPatience},
         deliver);
   });
-  if (lookup.waiting(now) || answer.waiting(now)) return defer_reply();
+  if (!lookup || answer.waiting(now)) return defer_reply();
   // The figures cover channels that a guest cannot see. Without a bot token nobody can be checked.
-  if (services.shared.calls_slack && !(lookup.result && *lookup.result)) {
-    const std::string cause = lookup.result ? lookup.result->error().message : "no answer";
+  if (services.shared.calls_slack && !lookup->membership) {
     return reply_with("Statistics are for full members, and I couldn't check that with Slack (`" +
-                      escaped(cause, 80) + "`). Please try again later.");
+                      escaped(lookup->outcome.error, 80) + "`). Please try again later.");
   }
-  if (services.shared.calls_slack && (*lookup.result)->outsider) {
+  if (services.shared.calls_slack && lookup->membership->is_outsider(sender.tenant())) {
     return reply_with("Statistics are only for full members of this workspace.");
   }
   if (!answer.result) return {.reply = defer_reply().reply};

@@ -1,13 +1,8 @@
 #include "slack/chat/front/session.h"
 
-#include <algorithm>
-#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "slack/incident/respond.h"
-#include "slack/json/json_reader.h"
-#include "slack/users/people.h"
-#include "slack/users/user_info.h"
 
 namespace slack::chat {
 
@@ -39,20 +34,17 @@ Outcome Session::change(std::string_view verb, const std::function<void(Draft&)>
   return change_outcome(sender_, situation_, edit(), verb, write);
 }
 
-const Pending<crdt::Result<UserFacts>>::Slot& Session::look_up_sender() {
-  return services_.users.get(sender_.id, context().now().steady, [&](const auto& deliver) {
-    if (!services_.shared.calls_slack) return deliver(crdt::Error("no bot token"));
-    const auto on_result = [deliver, tenant = sender_.tenant()](const ApiOutcome& outcome) {
-      if (outcome.verdict != ApiVerdict::kDone) return deliver(crdt::Error(outcome.error));
-      const nlohmann::json user = child(outcome.json(), "user");
-      const auto offset =
-          std::clamp<std::int64_t>(number_at(user, "tz_offset").value_or(0), -86'400, 86'400);
-      deliver(UserFacts{string_at(user, "tz"), std::chrono::seconds(offset),
-                        users::is_outsider(user, tenant), users::real_name_of(user)});
-    };
-    context().call_soon({sender_.installation(), kUserInfo}, json_text({{"user", sender_.user_id}}),
-                        on_result);
-  });
+std::optional<users::Answer> Session::look_up_sender() {
+  const users::Query query{sender_.installation(), sender_.user_id};
+  const auto unanswered = [&](const char* cause) {
+    return users::finish_lookup(context(), query, {ApiVerdict::kUnsent, cause});
+  };
+  if (!services_.shared.calls_slack) return unanswered("no bot token");
+  const crdt::Instant now = context().now().steady;
+  const auto& slot = services_.senders.get(
+      sender_.id, now, [&](const auto& deliver) { users::lookup(context(), query, deliver); });
+  if (slot.result || slot.waiting(now)) return slot.result;
+  return unanswered("no answer");
 }
 
 std::function<void(const std::string&)> Session::late_reply() {

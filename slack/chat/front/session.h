@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -12,16 +13,9 @@
 #include "slack/feature/outcome.h"
 #include "slack/incident/change/draft.h"
 #include "slack/incident/fold/stats_source.h"
+#include "slack/users/lookup.h"
 
 namespace slack::chat {
-
-// What Slack says about the sender of a request.
-struct UserFacts {
-  std::string time_zone;
-  std::chrono::seconds utc_offset{0};  // At present.
-  bool outsider = false;
-  std::string name{};
-};
 
 // The parts of the incident feature that outlive a request.
 struct Services {
@@ -32,7 +26,7 @@ struct Services {
   Shared& shared;
   Exporter exporter{context, shared};
   HomePublisher home{context, shared};
-  Pending<crdt::Result<UserFacts>> users;
+  Pending<users::Answer> senders;
   Pending<StatsAnswer> stats;
 };
 
@@ -55,8 +49,8 @@ class Session {
   // See change_outcome().
   [[nodiscard]] Outcome change(std::string_view verb, const std::function<void(Draft&)>& write);
 
-  // Asks Slack about the sender. Return defer_reply() while the slot is waiting.
-  [[nodiscard]] const Pending<crdt::Result<UserFacts>>::Slot& look_up_sender();
+  // Asks Slack about the sender. Return defer_reply() while the result is empty.
+  [[nodiscard]] std::optional<users::Answer> look_up_sender();
 
   // Sends a message to the sender later, for example when a call fails.
   [[nodiscard]] std::function<void(const std::string& markup)> late_reply();

@@ -5,7 +5,6 @@
 #include "slack/incident/respond.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/outbound/mrkdwn.h"
-#include "slack/users/people.h"
 
 namespace slack::chat {
 namespace {
@@ -29,20 +28,16 @@ bool store_link(Session& session, const Credential& link, const Caller& caller) 
 Outcome offer_web_link(Session& session) {
   FeatureContext& context = session.context();
   const SlashCommand& sender = session.sender();
-  const auto& lookup = session.look_up_sender();
-  if (lookup.waiting(context.now().steady)) return defer_reply();
-  const UserFacts* facts = lookup.result && *lookup.result ? &**lookup.result : nullptr;
-  const std::string& name =
-      facts != nullptr && !facts->name.empty() ? facts->name : sender.user_name;
+  const auto lookup = session.look_up_sender();
+  if (!lookup) return defer_reply();
+  const std::optional<users::Membership>& member = lookup->membership;
+  const std::string& name = lookup->person.name.empty() ? sender.user_name : lookup->person.name;
   const Caller caller{Role::kResponder,     name.empty() ? sender.user_id : name,
                       sender.user_id,       sender.team_id,
-                      sender.enterprise_id, facts == nullptr || facts->outsider};
+                      sender.enterprise_id, !member || member->is_outsider(sender.tenant())};
   const Credential link{subject_of(caller), context.draw_secret()};
   if (!store_link(session, link, caller)) {
     return reply_with("I couldn't make you a link. Please try again.");
-  }
-  if (facts != nullptr && !users::find_person(context, sender.user_id)) {
-    users::store_person(context, sender.user_id, sender.installation(), facts->name);
   }
   MessageBuilder out;
   out.line('<' + escape(context.settings().console_url + "/ui/#/link/" + link.text()) +
@@ -52,8 +47,8 @@ Outcome offer_web_link(Session& session) {
            duration_text(kLinkLifetime) + ". You then stay signed in for " +
            count_of(kSessionLifetime.count(), "day") + ", even while Slack is down.");
   if (caller.guest) {
-    out.footer(std::string(facts == nullptr ? "Slack did not confirm that you are a full member"
-                                            : "You are a guest in this workspace") +
+    out.footer(std::string(!member ? "Slack did not confirm that you are a full member"
+                                   : "You are a guest in this workspace") +
                ", so you will see only the incidents that you take part in.");
   }
   return {.reply = out.finish(), .verb = "web"};

@@ -9,7 +9,7 @@
 #include "slack/incident/links/links.h"
 #include "slack/incident/model/audience.h"
 #include "slack/json/json_reader.h"
-#include "slack/users/user_info.h"
+#include "slack/users/lookup.h"
 
 namespace slack::chat {
 namespace {
@@ -74,14 +74,16 @@ void propose_workspace_search(Turn& turn, const ChannelRequest& request) {
 
 // Guests and people from another organization cannot create channels themselves either.
 void propose_creator_check(Turn& turn, const ChannelRequest& request) {
-  const auto on_result = [handle = turn.handle, request](const ApiOutcome& outcome) {
+  const users::Query query{turn.address().installation, request.user};
+  const auto on_result = [handle = turn.handle, request, query](const ApiOutcome& outcome) {
     if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
+    const auto member = users::finish_lookup(handle.context, query, outcome).membership;
     handle.memory.creator_checked =
-        !users::is_outsider(child(outcome.json(), "user"), {request.team, request.enterprise});
+        !member || !member->is_outsider({request.team, request.enterprise});
     if (handle.memory.creator_checked) return;
     give_up_channel(handle, {ApiVerdict::kRefused, "user_is_restricted"});
   };
-  turn.propose("creator", kUserInfo, {json_text({{"user", request.user}}), on_result});
+  turn.propose("creator", kUserInfo, {users::lookup_arguments(query), on_result});
 }
 
 void propose_creation(Turn& turn, const ChannelRequest& request, const Destination& to) {

@@ -6,7 +6,7 @@
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/model/audience.h"
 #include "slack/json/json_reader.h"
-#include "slack/users/people.h"
+#include "slack/users/lookup.h"
 
 namespace slack::chat {
 namespace {
@@ -14,7 +14,6 @@ namespace {
 // Slack is asked again when the incident changes this long after the last answer. An event normally
 // reports that a channel has become private, but events can be lost.
 constexpr std::chrono::minutes kChannelFactsLast{10};
-constexpr std::chrono::days kPersonFactsLast{7};
 
 bool is_final_answer(const ApiOutcome& outcome) {
   return !outcome.transient() && outcome.verdict != ApiVerdict::kNoAccess;
@@ -31,13 +30,13 @@ void propose_channel_lookup(Turn& turn) {
 }
 
 void propose_person_lookup(Turn& turn, const std::string& user) {
-  const auto on_result = [&context = turn.handle.context, user,
-                          installation = turn.address().installation](const ApiOutcome& outcome) {
-    if (!is_final_answer(outcome)) return;
-    users::store_person(context, user, installation,
-                        users::real_name_of(child(outcome.json(), "user")));
+  const users::Query query{turn.address().installation, user};
+  const auto on_result = [&context = turn.handle.context, query](const ApiOutcome& outcome) {
+    if (!is_final_answer(outcome) || users::finish_lookup(context, query, outcome).membership)
+      return;
+    users::store_person(context, query.user, {"", query.installation});  // Postpones the next try.
   };
-  turn.propose("name lookup", kUserInfo, {json_text({{"user", user}}), on_result});
+  turn.propose("name lookup", kUserInfo, {users::lookup_arguments(query), on_result});
 }
 
 }  // namespace
@@ -53,8 +52,8 @@ void plan_lookups(Turn& turn) {
   }
   for (const std::string& user : participants_of(turn.document, incident)) {
     if (!is_user_id(user) || !is_slack_id(user)) continue;
-    const auto person = users::find_person(turn.handle.context, user);
-    if (!person || person->asked + kPersonFactsLast < changed) {
+    const auto person = users::find_person(turn.handle.context, user, turn.address().installation);
+    if (!person || person->stale_at(changed)) {
       return propose_person_lookup(turn, user);
     }
   }

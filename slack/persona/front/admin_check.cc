@@ -6,6 +6,7 @@
 #include "slack/feature/packed.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/json/json_reader.h"
+#include "slack/users/lookup.h"
 
 namespace slack::persona {
 namespace {
@@ -36,16 +37,6 @@ RouteResponse unauthenticated() {
 
 RouteResponse unverified(const std::string& reason) {
   return error_response(502, "cannot verify the caller with Slack: " + reason);
-}
-
-// In an organization-wide installation, the pairs of all workspaces are stored together.
-bool administers(const nlohmann::json& user, const std::string& installation) {
-  const nlohmann::json& roles =
-      installation.starts_with('E') ? child(user, "enterprise_user") : user;
-  const std::string home =
-      string_at(roles, installation.starts_with('E') ? "enterprise_id" : "team_id");
-  return home == installation && !true_at(user, "deleted") && !true_at(user, "is_bot") &&
-         (true_at(roles, "is_admin") || true_at(roles, "is_owner"));
 }
 
 }  // namespace
@@ -90,16 +81,17 @@ void AdminCheck::check_workspace(const Tenant& tenant, const std::string& user,
 
 void AdminCheck::check_role(const std::string& installation, const std::string& user,
                             const Respond& refuse, const OnAdmin& accept) {
-  const auto described = [=](const ApiOutcome& outcome) {
-    if (outcome.verdict != ApiVerdict::kDone && outcome.error != "user_not_found")
-      return refuse(unverified(outcome.error));
-    if (!administers(child(outcome.json(), "user"), installation)) {
+  const auto described = [=](const users::Answer& answer) {
+    if (!answer.membership && answer.outcome.error != "user_not_found")
+      return refuse(unverified(answer.outcome.error));
+    // In an organization-wide installation, the pairs of all workspaces are stored together.
+    if (!answer.membership || !answer.membership->administers(installation)) {
       return refuse(error_response(
           403, "only an admin or owner of " + installation + " may onboard its users"));
     }
     accept(installation, user);
   };
-  context_.call_soon({installation, kUserInfo}, json_text({{"user", user}}), described);
+  users::lookup(context_, {installation, user, users::Mode::kUnrecorded}, described);
 }
 
 }  // namespace slack::persona

@@ -5,6 +5,7 @@
 
 #include "slack/json/json_reader.h"
 #include "slack/persona/model/profile.h"
+#include "slack/users/lookup.h"
 
 namespace slack::persona {
 namespace {
@@ -59,7 +60,8 @@ void Importer::download(const Job& job, const std::string& url) {
 }
 
 void Importer::download_current_photo(const Job& job) {
-  const auto found = [this, job](const ApiOutcome& outcome) {
+  const auto found = [this, job](const users::Answer& answer) {
+    const ApiOutcome& outcome = answer.outcome;
     if (outcome.verdict != ApiVerdict::kDone) {
       return finish(
           job,
@@ -69,8 +71,9 @@ void Importer::download_current_photo(const Job& job) {
     if (avatar.url.empty()) return finish(job, {{}, "your profile has no photo"});
     download(job, avatar.url);
   };
-  bench_.context.call_soon({job.account.installation, kUserInfo},
-                           json_text({{"user", job.account.user}}), found);
+  // Removing a persona must leave nothing about its user behind.
+  users::lookup(bench_.context,
+                {job.account.installation, job.account.user, users::Mode::kUnrecorded}, found);
 }
 
 void Importer::finish(const Job& job, const PictureOutcome& outcome) {

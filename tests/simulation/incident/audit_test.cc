@@ -4,11 +4,14 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <tuple>
 
+#include "crdt/document/edit.h"
 #include "simulation/check/boards.h"
 #include "simulation/incident/event_checks.h"
 #include "simulation/incident/message_checks.h"
 #include "simulation/incident/notice_tally.h"
+#include "simulation/incident/people_checks.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/run/run.h"
 
@@ -99,6 +102,22 @@ class IncidentChecks : public testing::Test {
 
   IncidentEvidence evidence = sample_incidents().evidence;
 };
+
+TEST_F(IncidentChecks, FindAWrongMissingOrRewrittenName) {
+  const auto violation = [&] { return check_people(evidence).value_or(Failure{}).property; };
+  EXPECT_EQ(violation(), "");
+  StoredPerson& person = evidence.people.at("UI2");
+  for (int write = 0; write < 4; ++write) {
+    crdt::Edit edit(person.document, {77}, {}, {1});
+    edit.write("facts", person.document.winner("facts")->value);
+    std::ignore = person.document.apply(edit.finish());
+  }
+  EXPECT_EQ(violation(), "the directory is written only for a change");
+  person.time_zone = "Asia/Tokyo";
+  EXPECT_EQ(violation(), "the directory holds what Slack said");
+  person.document = {};
+  EXPECT_EQ(violation(), "every participant is in the directory");
+}
 
 TEST_F(IncidentChecks, AcceptARunWithoutFaults) {
   EXPECT_EQ(sample_incidents().failure.value_or(Failure{}).detail, "");

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "crdt/repository/keyspace.h"
+#include "node/os/time_zone.h"
 
 namespace tests::app {
 
@@ -28,6 +29,7 @@ ReplicaCluster::Options World::options(const std::function<void(slack::AppSettin
   options.configure = [this, configure](std::size_t, node::ReplicaConfig& config) {
     config.gossip.cluster_secret.emplace().bytes.fill(7);
     config.app = {slack.setup().client_id, slack.setup().client_secret, "https://muster.test"};
+    config.utc_offset = node::utc_offset_of;
     config.app.console_url = "https://console.test";
     config.app.personas.sweep_every = 24h * 365;
     if (configure) configure(config.app);

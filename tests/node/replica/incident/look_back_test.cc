@@ -32,8 +32,9 @@ TEST(LookBack, ShowsTheBoardAtATimeInTheUsersZone) {
 
   team.rate_limited = "users.info";
   for (int attempt = 0; attempt < 2; ++attempt) {  // Slack refuses the first; the second must wait.
-    EXPECT_THAT(team.ir("at " + utc, "U5"), AllOf(HasSubstr("roll back"), HasSubstr("as UTC")));
+    EXPECT_THAT(team.ir("at " + utc, "U3"), AllOf(HasSubstr("roll back"), HasSubstr("as UTC")));
   }
+  EXPECT_THAT(team.ir("at " + local, "U5", 2), is_the_past);  // The directory has the zone.
 }
 
 TEST(LookBack, KnowsDaylightSavingTimeAndOpensOnlyZoneNames) {

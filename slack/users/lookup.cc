@@ -1,0 +1,79 @@
+#include "slack/users/lookup.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "slack/json/json_reader.h"
+
+namespace slack::users {
+namespace {
+
+// The display name can be a persona, such as "Ann (on call)", so the real name comes first.
+std::string real_name_of(const nlohmann::json& user) {
+  for (std::string name :
+       {string_at(child(user, "profile"), "real_name"), string_at(user, "real_name"),
+        string_at(child(user, "profile"), "display_name"), string_at(user, "name")}) {
+    if (!name.empty()) return name;
+  }
+  return {};
+}
+
+Membership membership_of(const nlohmann::json& user) {
+  constexpr std::int64_t kDaySeconds = 86'400;
+  const nlohmann::json& in_enterprise = child(user, "enterprise_user");
+  const auto is_admin = [&user](const nlohmann::json& roles) {
+    return !true_at(user, "deleted") && !true_at(user, "is_bot") &&
+           (true_at(roles, "is_admin") || true_at(roles, "is_owner"));
+  };
+  const std::int64_t offset = number_at(user, "tz_offset").value_or(0);
+  return {.team = string_at(user, "team_id"),
+          .enterprise = string_at(in_enterprise, "enterprise_id"),
+          .guest = true_at(user, "is_stranger") || true_at(user, "is_restricted") ||
+                   true_at(user, "is_ultra_restricted"),
+          .team_admin = is_admin(user),
+          .enterprise_admin = is_admin(in_enterprise),
+          .utc_offset = std::chrono::seconds(std::clamp(offset, -kDaySeconds, kDaySeconds))};
+}
+
+}  // namespace
+
+bool Membership::is_outsider(const Tenant& tenant) const {
+  const bool same_enterprise = !enterprise.empty() && enterprise == tenant.enterprise;
+  return guest || (!team.empty() && team != tenant.team && !same_enterprise);
+}
+
+bool Membership::administers(const std::string& installation) const {
+  return installation.starts_with('E') ? enterprise_admin && enterprise == installation
+                                       : team_admin && team == installation;
+}
+
+void lookup(FeatureContext& context, const Query& query, OnAnswer on_answer) {
+  if (query.mode == Mode::kCached) {
+    const auto person = find_person(context, query.user, query.installation);
+    if (person && !person->name.empty() && !person->stale_at(context.slack_time())) {
+      return on_answer({{ApiVerdict::kDone}, *person});
+    }
+  }
+  context.call_soon({query.installation, kUserInfo}, lookup_arguments(query),
+                    [&context, query, on_answer = std::move(on_answer)](const ApiOutcome& outcome) {
+                      on_answer(finish_lookup(context, query, outcome));
+                    });
+}
+
+std::string lookup_arguments(const Query& query) { return json_text({{"user", query.user}}); }
+
+Answer finish_lookup(FeatureContext& context, const Query& query, const ApiOutcome& outcome) {
+  if (outcome.verdict != ApiVerdict::kDone) {
+    return {outcome, find_person(context, query.user, query.installation).value_or(Person{})};
+  }
+  const nlohmann::json body = outcome.json();
+  const nlohmann::json& user = child(body, "user");
+  const Person person{real_name_of(user), query.installation, context.slack_time(),
+                      string_at(user, "tz")};
+  if (query.mode != Mode::kUnrecorded) store_person(context, query.user, person);
+  return {outcome, person, membership_of(user)};
+}
+
+}  // namespace slack::users

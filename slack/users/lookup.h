@@ -1,0 +1,56 @@
+// Looks up a Slack user with users.info, and keeps the directory (people.h) up to date.
+#pragma once
+
+#include <chrono>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "slack/feature/context.h"
+#include "slack/users/people.h"
+
+namespace slack::users {
+
+enum class Mode {
+  kCached,      // Asks Slack only if the directory has no fresh name.
+  kFresh,       // Always asks Slack. Access checks need this.
+  kUnrecorded,  // Always asks Slack, and does not write to the directory.
+};
+
+struct Query {
+  std::string installation;
+  std::string user;
+  Mode mode = Mode::kFresh;
+};
+
+// What Slack says about a user at this moment. It is never stored.
+struct Membership {
+  std::string team;
+  std::string enterprise;
+  bool guest = false;  // Includes strangers from other organizations.
+  bool team_admin = false;
+  bool enterprise_admin = false;
+  std::chrono::seconds utc_offset{0};
+
+  // Whether the user is a guest, or belongs to neither the tenant's workspace nor its organization.
+  [[nodiscard]] bool is_outsider(const Tenant& tenant) const;
+  // Whether the user is an active admin or owner of this workspace or organization.
+  [[nodiscard]] bool administers(const std::string& installation) const;
+};
+
+struct Answer {
+  ApiOutcome outcome;  // kDone without a body if the directory answered.
+  Person person{};     // From the directory unless Slack answered. Its fields may be empty.
+  std::optional<Membership> membership{};  // Set only if Slack answered.
+};
+
+using OnAnswer = std::function<void(const Answer&)>;
+
+// Calls `on_answer` at once if the directory answers, and otherwise as FeatureContext::call_soon().
+void lookup(FeatureContext& context, const Query& query, OnAnswer on_answer);
+
+// The two halves of lookup(), for a caller that schedules the kUserInfo call itself.
+[[nodiscard]] std::string lookup_arguments(const Query& query);
+Answer finish_lookup(FeatureContext& context, const Query& query, const ApiOutcome& outcome);
+
+}  // namespace slack::users
