@@ -1,7 +1,5 @@
 #include "node/s3/protocol.h"
 
-#include <openssl/sha.h>
-
 #include <algorithm>
 #include <optional>
 #include <utility>
@@ -10,6 +8,7 @@
 #include "crdt/base/number_in.h"
 #include "slack/text/ascii.h"
 #include "slack/text/form.h"
+#include "slack/text/sha256.h"
 
 namespace node {
 namespace {
@@ -39,13 +38,6 @@ std::string aws_encode(std::string_view text, std::string_view literal) {
     }
   }
   return out;
-}
-
-std::string payload_hash(std::string_view body) {
-  std::string digest(SHA256_DIGEST_LENGTH, '\0');
-  SHA256(reinterpret_cast<const unsigned char*>(body.data()), body.size(),
-         reinterpret_cast<unsigned char*>(digest.data()));
-  return crdt::to_hex(digest);
 }
 
 // Returns the content of the first such element and advances `xml` past it. The elements read here
@@ -143,7 +135,7 @@ void add_aws_signing(WebRequest& request, std::string_view service, const std::s
   request.aws_sigv4 = "aws:amz:" + region + ":" + std::string(service);
   request.user = keys.id;
   request.password = keys.secret;
-  request.headers.emplace_back("x-amz-content-sha256", payload_hash(request.body));
+  request.headers.emplace_back("x-amz-content-sha256", slack::sha256_hex(request.body));
   if (!keys.session_token.empty()) {
     request.headers.emplace_back("x-amz-security-token", keys.session_token);
   }

@@ -6,6 +6,7 @@
 #include "simulation/plan/personas.h"
 #include "slack/json/json_reader.h"
 #include "slack/persona/model/picture_document.h"
+#include "slack/text/sha256.h"
 
 namespace simulation {
 
@@ -39,7 +40,7 @@ void PersonaWorkload::schedule() {
 }
 
 void PersonaWorkload::add_label(const std::string& label) {
-  if (!label.empty()) labels_[slack::persona::picture_hash(picture_of_label(label))] = label;
+  if (!label.empty()) labels_[slack::sha256_hex(picture_of_label(label))] = label;
 }
 
 void PersonaWorkload::perform(const PersonaStep& step) {

@@ -1,23 +1,19 @@
 #include "node/cli/app/persona_client.h"
 
-#include <openssl/sha.h>
-
 #include <algorithm>
 
-#include "crdt/base/bytes.h"
 #include "crdt/base/number_in.h"
 #include "slack/feature/picture.h"
 #include "slack/persona/input/fields.h"
 #include "slack/text/form.h"
+#include "slack/text/sha256.h"
 
 namespace node::cli {
 
 using nlohmann::json;
 
 std::string stored_picture_name(std::string_view bytes) {
-  std::string hash(SHA256_DIGEST_LENGTH, 0);
-  ::SHA256(crdt::octets(bytes), bytes.size(), reinterpret_cast<unsigned char*>(hash.data()));
-  return std::string(slack::persona::kStoredScheme) + crdt::to_hex(hash);
+  return std::string(slack::persona::kStoredScheme) + slack::sha256_hex(bytes);
 }
 
 crdt::Result<PersonaClient> PersonaClient::open(const AdminOptions& admin, std::string team) {

@@ -8,6 +8,7 @@
 #include "slack/persona/input/emoji.h"
 #include "slack/persona/model/picture_document.h"
 #include "slack/text/ascii.h"
+#include "slack/text/sha256.h"
 
 namespace slack::persona {
 namespace {
@@ -184,7 +185,7 @@ RouteResponse PersonaApi::store_upload(const Account& account, const std::string
   if (current->pairs.size() > kPairsMax) {
     return error_response(400, "a user can have at most " + std::to_string(kPairsMax) + " pairs");
   }
-  const std::string hash = picture_hash(picture.bytes);
+  const std::string hash = sha256_hex(picture.bytes);
   const std::string request = store_.new_id();
   const auto assign = [&](User& user, const std::string&) {
     user.enroll();

@@ -1,7 +1,5 @@
 #include "slack/persona/model/picture_document.h"
 
-#include <sodium.h>
-
 #include "crdt/base/planted.h"
 #include "crdt/document/path.h"
 
@@ -28,13 +26,6 @@ void delete_data(crdt::Edit& edit) {
 }
 
 }  // namespace
-
-std::string picture_hash(std::string_view bytes) {
-  crdt::Bytes hash(crypto_hash_sha256_BYTES, '\0');
-  crypto_hash_sha256(reinterpret_cast<unsigned char*>(hash.data()), crdt::octets(bytes),
-                     bytes.size());
-  return crdt::to_hex(hash);
-}
 
 std::string picture_key(std::string_view hash) {
   return std::string(kPictureKeyPrefix).append(hash);

@@ -15,8 +15,7 @@ namespace slack::persona {
 
 inline constexpr std::string_view kPictureKeyPrefix = "picture/";
 
-// Returns 64 hexadecimal digits.
-[[nodiscard]] std::string picture_hash(std::string_view bytes);
+// `hash` is the sha256_hex() of the picture.
 [[nodiscard]] std::string picture_key(std::string_view hash);
 
 // Returns nothing if the picture was deleted or has not arrived.

@@ -2,6 +2,7 @@
 
 #include "crdt/repository/keyspace.h"
 #include "slack/persona/model/picture_document.h"
+#include "slack/text/sha256.h"
 
 namespace slack::persona {
 
@@ -35,7 +36,7 @@ bool PersonaStore::update(const Account& account, const Change& change) {
 
 bool PersonaStore::add_picture(const Account& account, const Picture& picture,
                                const std::function<void(User&, const std::string&)>& change) {
-  const std::string hash = picture_hash(picture.bytes);
+  const std::string hash = sha256_hex(picture.bytes);
   const std::string claim = new_id();
   auto claimed = edit(picture_key(hash));
   if (!claimed) return false;
