@@ -221,8 +221,9 @@ std::vector<std::string> Repository::document_keys(std::string_view prefix, std:
   return DocumentStore::keys(*txn_, prefix, after, count);
 }
 
-Result<void> Repository::scan_documents(const DocumentStore::Visitor& visit) {
-  return documents_->scan(*txn_, visit);
+Result<void> Repository::scan_documents(const DocumentStore::Visitor& visit,
+                                        std::string_view prefix) {
+  return documents_->scan(*txn_, prefix, visit);
 }
 
 Result<std::optional<Bytes>> Repository::record(BytesView key) { return records_->get(*txn_, key); }

@@ -143,9 +143,10 @@ class Repository {
   // Returns up to `count` document keys that start with `prefix` and sort after `after`.
   [[nodiscard]] std::vector<std::string> document_keys(std::string_view prefix,
                                                        std::string_view after, std::size_t count);
-  // Visits all documents in key order.
+  // Visits the documents whose keys start with `prefix`, in key order, without copying cached ones.
   [[nodiscard]] Result<void> scan_documents(
-      const std::function<void(const std::string& key, const Document& document)>& visit);
+      const std::function<void(const std::string& key, const Document& document)>& visit,
+      std::string_view prefix = {});
 
   // --- Reading records ---
   [[nodiscard]] Result<std::optional<Bytes>> record(BytesView key);

@@ -15,16 +15,17 @@ constexpr std::uint64_t kCountConflictsMax = 1'000;
 }  // namespace
 
 std::optional<std::uint64_t> StatusReporter::count_conflicts() {
-  const std::vector<std::string> keys = core_.repository.document_keys(
-      slack::incident::kChannelKeyPrefix, {}, kCountConflictsMax + 1);
-  if (keys.size() > kCountConflictsMax) return std::nullopt;
-  std::uint64_t count = 0;
-  for (const std::string& key : keys) {
-    const auto document = core_.repository.copy_of(key);
-    if (!document) return std::nullopt;
-    const slack::incident::TaskList list = slack::incident::read_tasks(*document);
-    count += std::ranges::count_if(list.tasks, [](const auto& task) { return task.in_conflict(); });
+  constexpr std::string_view kPrefix = slack::incident::kChannelKeyPrefix;
+  crdt::Repository& repository = core_.repository;
+  if (repository.document_keys(kPrefix, {}, kCountConflictsMax + 1).size() > kCountConflictsMax) {
+    return std::nullopt;
   }
+  std::uint64_t count = 0;
+  const auto add = [&count](const std::string&, const crdt::Document& document) {
+    const slack::incident::TaskList list = slack::incident::read_tasks(document);
+    count += std::ranges::count_if(list.tasks, [](const auto& task) { return task.in_conflict(); });
+  };
+  if (!repository.scan_documents(add, kPrefix)) return std::nullopt;
   return count;
 }
 

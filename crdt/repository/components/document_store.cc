@@ -90,17 +90,16 @@ std::vector<std::string> DocumentStore::keys(Transaction& txn, std::string_view 
   return found;
 }
 
-Result<void> DocumentStore::scan(Transaction& txn, const Visitor& visit) {
-  Bytes from = keyspace::documents();
-  while (const std::optional<std::string> key = first_document_key(txn, from)) {
-    if (const CachedDocument* entry = fully_cached(*key)) {
-      visit(*key, entry->document);
+Result<void> DocumentStore::scan(Transaction& txn, std::string_view prefix, const Visitor& visit) {
+  for (auto next = keys(txn, prefix, {}, 1); !next.empty(); next = keys(txn, prefix, next[0], 1)) {
+    const std::string& key = next[0];
+    if (const CachedDocument* entry = fully_cached(key)) {
+      visit(key, entry->document);
     } else {
-      const Result<LoadedDocument> loaded = read(txn, *key);
+      const Result<LoadedDocument> loaded = read(txn, key);
       if (!loaded) return loaded.error();
-      visit(*key, loaded->document);
+      visit(key, loaded->document);
     }
-    from = keyspace::document_end(*key);
   }
   return {};
 }

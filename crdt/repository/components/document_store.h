@@ -57,7 +57,7 @@ class DocumentStore {
   [[nodiscard]] static std::vector<std::string> keys(Transaction& txn, std::string_view prefix,
                                                      std::string_view after, std::size_t count);
   // Visits all documents in key order. Stops with an error at a corrupt one.
-  [[nodiscard]] Result<void> scan(Transaction& txn, const Visitor& visit);
+  [[nodiscard]] Result<void> scan(Transaction& txn, std::string_view prefix, const Visitor& visit);
   // Reads the headers of up to `count_max` documents in the row range [from, until) and visits the
   // intact ones. Advances `from`, and returns the number read.
   std::size_t list(Transaction& txn, Bytes& from, BytesView until, std::size_t count_max,
