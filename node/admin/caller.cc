@@ -28,6 +28,17 @@ std::optional<AccessRefusal> identify_session(AdminContext& context, const HttpR
   return std::nullopt;
 }
 
+struct TokenSearch {
+  std::optional<AdminToken> token;
+  bool grants_unknown = false;
+};
+
+TokenSearch search_tokens(AdminContext& context, std::string_view authorization) {
+  if (const AdminToken* own = find_token(authorization, context.config.admin_tokens)) return {*own};
+  if (!knows_grants(context)) return {std::nullopt, true};
+  return {find_granted(context.repository, authorization)};
+}
+
 }  // namespace
 
 bool token_still_granted(AdminContext& context, const slack::SignIn& session) {
@@ -43,8 +54,7 @@ bool knows_grants(AdminContext& context) {
 }
 
 std::optional<AdminToken> find_valid_token(AdminContext& context, std::string_view authorization) {
-  if (const AdminToken* own = find_token(authorization, context.config.admin_tokens)) return *own;
-  return knows_grants(context) ? find_granted(context.repository, authorization) : std::nullopt;
+  return search_tokens(context, authorization).token;
 }
 
 std::optional<slack::Credential> session_credential(const HttpRequest& http) {
@@ -67,12 +77,13 @@ std::optional<AccessRefusal> identify(AdminContext& context, const HttpRequest& 
                          "operator.token or reader.token from the peer's data directory, or with a "
                          "token from `muster admins grant`"};
   }
-  if (const auto token = find_valid_token(context, http.authorization)) {
-    identity = {*token, {token->role, token->name}};
+  const TokenSearch found = search_tokens(context, http.authorization);
+  if (found.token) {
+    identity = {*found.token, {found.token->role, found.token->name}};
     return std::nullopt;
   }
   // Alert sources and load balancers retry a 503 at once. The older routes keep their status.
-  if (!knows_grants(context))
+  if (found.grants_unknown)
     return AccessRefusal{versioned ? 503 : 401, std::string(kGrantsUnknown)};
   return AccessRefusal{
       401,

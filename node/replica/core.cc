@@ -13,7 +13,7 @@
 #include "node/state/records.h"
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/channel_key.h"
-#include "slack/incident/model/events.h"
+#include "slack/incident/model/timeline.h"
 
 namespace node {
 
@@ -65,12 +65,12 @@ std::string ReplicaCore::draw_secret() {
 void ReplicaCore::on_insert(const crdt::Record& record) {
   // Each Slack request that changes an incident leaves one Entry. Other timeline records can carry
   // a peer's own clock, which must not drive retention.
-  const bool on_timeline = crdt::kind_of(record.key) == kTimelineKind;
-  const bool of_incident =
-      on_timeline &&
-      slack::timeline_document(record.key).starts_with(slack::incident::kChannelKeyPrefix);
-  if (on_timeline && (!of_incident || slack::incident::is_activity(record.value))) return;
-  if (on_timeline) ++counters.timeline_events;
+  if (crdt::kind_of(record.key) == kTimelineKind) {
+    const bool of_incident =
+        slack::timeline_document(record.key).starts_with(slack::incident::kChannelKeyPrefix);
+    if (!of_incident || !slack::incident::decode_entry(record.value)) return;
+    ++counters.timeline_events;
+  }
   if (const auto origin = origin_of(record.key, record.value)) {
     newest_record = std::max(newest_record, origin->made);
   }

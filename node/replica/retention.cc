@@ -89,35 +89,37 @@ void Retention::repeat_purges(const crdt::Now& now) {
   }
 }
 
-// Whether nothing is left to be purged there.
-bool Retention::purge(const crdt::Now& now, const std::string& key, crdt::WallTime before) {
+bool Retention::update(const crdt::Now& now, const std::string& key, const crdt::RequestId& id,
+                       const std::function<void(crdt::Edit&)>& write) {
   const auto document = core_.repository.document(key);
   if (!document) return false;
+  crdt::Edit edit(**document, core_.self, {id, ""}, {now.wall.time_since_epoch().count()},
+                  core_.repository.previous_context(key));
+  write(edit);
+  if (edit.empty()) return true;
+  const auto outcome = core_.commit({{{key, edit.finish()}}, {}});
+  return outcome && outcome->seq != 0;
+}
+
+// Returns whether nothing is left to purge in the document.
+bool Retention::purge(const crdt::Now& now, const std::string& key, crdt::WallTime before) {
   const auto slack_says = slack_now(now).value_or(crdt::WallTime{});
-  const std::string row = std::to_string(core_.repository.head());
-  crdt::Edit edit(**document, core_.self, {crdt::request_id_of({"purge", key, row}), ""},
-                  {now.wall.time_since_epoch().count()}, core_.repository.previous_context(key));
-  if (const slack::PurgeRule* rule = slack::app_hooks().purge_rule(key)) rule->purge(edit, before);
-  const std::size_t marks = crdt::expire_all_handled(edit, {slack_says.time_since_epoch().count()});
-  if (edit.empty()) return marks == 0;
-  const crdt::Change change{{{key, edit.finish()}}, {}};
-  const auto outcome = core_.commit(change);
-  if (!outcome || outcome->seq == 0) return false;
-  return marks == 0;
+  const auto id = crdt::request_id_of({"purge", key, std::to_string(core_.repository.head())});
+  std::size_t marks = 0;
+  const bool stored = update(now, key, id, [&](crdt::Edit& edit) {
+    if (const auto* rule = slack::app_hooks().purge_rule(key)) rule->purge(edit, before);
+    marks = crdt::expire_all_handled(edit, {slack_says.time_since_epoch().count()});
+  });
+  return stored && marks == 0;
 }
 
 void Retention::move_cutoff(const crdt::Now& now, crdt::WallTime before,
                             std::chrono::seconds keep) {
-  const std::string key(crdt::kHorizonKey);
-  const auto document = core_.repository.document(key);
-  if (!document) return;  // Damaged, and being healed.
   const std::string since = std::to_string(before.time_since_epoch().count());
-  crdt::Edit edit(**document, core_.self, {crdt::request_id_of({"horizon", since}), ""},
-                  {now.wall.time_since_epoch().count()}, core_.repository.previous_context(key));
-  crdt::move_horizon(edit, before);
-  const crdt::Change change{{{key, edit.finish()}}, {}};
-  const auto outcome = core_.commit(change);
-  if (!outcome || outcome->seq == 0) return;
+  const auto move = [before](crdt::Edit& edit) { crdt::move_horizon(edit, before); };
+  if (!update(now, std::string(crdt::kHorizonKey), crdt::request_id_of({"horizon", since}), move)) {
+    return;
+  }
   core_.note(Level::kInfo, {},
              "purged events and replies older than " +
                  std::to_string(keep / std::chrono::hours(24)) +

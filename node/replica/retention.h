@@ -1,11 +1,13 @@
 // Advances the retention cutoff and repeats purges. node/state/retention.h states the rules.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "crdt/document/edit.h"
 #include "node/replica/core.h"
 
 namespace node {
@@ -24,6 +26,9 @@ class Retention {
 
  private:
   [[nodiscard]] std::optional<crdt::WallTime> slack_now(const crdt::Now& now) const;
+  // Edits and commits one document. Returns false if it is corrupt or the change is refused.
+  [[nodiscard]] bool update(const crdt::Now& now, const std::string& key, const crdt::RequestId& id,
+                            const std::function<void(crdt::Edit&)>& write);
   void move_cutoff(const crdt::Now& now, crdt::WallTime before, std::chrono::seconds keep);
   void repeat_purges(const crdt::Now& now);
   [[nodiscard]] bool purge(const crdt::Now& now, const std::string& key, crdt::WallTime before);

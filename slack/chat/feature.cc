@@ -46,8 +46,8 @@ class IncidentFeature final : public Feature {
       const auto event = read_channel_event(*callback);
       return event ? key_for(event->sender) : "";
     }
-    const auto sender = sender_of(request);
-    return sender ? key_for(*sender) : "";
+    const auto interaction = read_interaction(request);
+    return interaction ? key_for(interaction->sender) : "";
   }
 
   [[nodiscard]] Outcome handle(FeatureContext& context, const Request& request,
@@ -63,9 +63,10 @@ class IncidentFeature final : public Feature {
       Session session(*services_, event.sender, key);
       return handle_event(session, event);
     }
-    Session session(*services_, sender_of(request).value(), key);
-    if (const auto* press = std::get_if<ButtonPress>(&request))
-      return handle_press(session, *press);
+    const Interaction interaction = read_interaction(request).value();
+    Session session(*services_, interaction.sender, key);
+    if (const auto* button = std::get_if<ButtonPress>(&request))
+      return handle_press(session, *button, *interaction.press);
     if (const auto* shortcut = std::get_if<Shortcut>(&request)) {
       if (!shortcut->command.channel_id.empty()) mark_group_dm(context, shortcut->command, key);
       return handle_shortcut(session, *shortcut);

@@ -41,8 +41,7 @@ Request parse_callback(const json& envelope, std::string_view body, crdt::WallTi
   const auto seconds = number_at(envelope, "event_time");
   const bool sound = seconds && *seconds >= 0 && *seconds <= kSecondsMax;
   callback.event_time = sound ? crdt::WallTime(std::chrono::seconds(*seconds)) : signed_at;
-  const std::string& installation =
-      callback.is_enterprise_install ? callback.enterprise_id : callback.team_id;
+  const std::string installation = callback.tenant().installation();
   // Without an id the body is the best name: a retry repeats it.
   const std::string_view occasion =
       callback.event_id.empty() ? body : std::string_view(callback.event_id);

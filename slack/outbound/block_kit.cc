@@ -65,4 +65,6 @@ json modal(std::string_view title, json blocks) {
           {"blocks", std::move(blocks)}};
 }
 
+json message_blocks(const std::vector<Block>& blocks) { return json::parse(to_json(blocks)); }
+
 }  // namespace slack::kit

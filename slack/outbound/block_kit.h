@@ -5,6 +5,9 @@
 
 #include <nlohmann/json.hpp>
 #include <string_view>
+#include <vector>
+
+#include "slack/outbound/blocks.h"
 
 namespace slack::kit {
 
@@ -19,6 +22,8 @@ namespace slack::kit {
 // An optional input. `id` becomes both its block_id and its element's action_id.
 [[nodiscard]] nlohmann::json input(std::string_view id, std::string_view label,
                                    std::string_view hint, nlohmann::json element);
+// The blocks of a message, for use in a view. Unlike the others, they hold mrkdwn.
+[[nodiscard]] nlohmann::json message_blocks(const std::vector<Block>& blocks);
 [[nodiscard]] nlohmann::json modal(std::string_view title, nlohmann::json blocks);
 
 }  // namespace slack::kit

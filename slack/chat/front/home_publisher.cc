@@ -8,6 +8,7 @@
 #include "slack/incident/view/home.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/json/json_reader.h"
+#include "slack/outbound/block_kit.h"
 #include "slack/users/lookup.h"
 
 namespace slack::chat {
@@ -106,8 +107,7 @@ void HomePublisher::draw(const Job& job) {
 }
 
 void HomePublisher::send(const Job& job, const Message& home) {
-  const nlohmann::json view = {{"type", "home"},
-                               {"blocks", parse_json(to_json(home.blocks)).value()}};
+  const nlohmann::json view = {{"type", "home"}, {"blocks", kit::message_blocks(home.blocks)}};
   context_.call_soon({job.installation, kPublishView},
                      json_text({{"user_id", job.user}, {"view", view}}), [](const ApiOutcome&) {});
 }

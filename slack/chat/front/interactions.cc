@@ -1,6 +1,7 @@
 #include "slack/chat/front/interactions.h"
 
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "slack/chat/front/commands.h"
 #include "slack/chat/front/message_events.h"
@@ -82,7 +83,7 @@ void bind_buttons(Message& reply, const std::string& channel) {
 // App Home has no place for an ephemeral message.
 void show_in_modal(Session& session, const ButtonPress& press, const Message& reply) {
   const bool replaces = press.surface == Surface::kModal;
-  const nlohmann::json view = kit::modal("Incident", parse_json(to_json(reply.blocks)).value());
+  const nlohmann::json view = kit::modal("Incident", kit::message_blocks(reply.blocks));
   session.context().call_soon({press.command.installation(), replaces ? kUpdateView : kOpenView},
                               json_text({{replaces ? "view_id" : "trigger_id",
                                           replaces ? press.view_id : press.command.trigger_id},
@@ -92,10 +93,11 @@ void show_in_modal(Session& session, const ButtonPress& press, const Message& re
 
 }  // namespace
 
-std::optional<SlashCommand> sender_of(const Request& request) {
+std::optional<Interaction> read_interaction(const Request& request) {
   SlashCommand sender = *command_in(request);
+  std::optional<Press> press;
   if (const auto* button = std::get_if<ButtonPress>(&request)) {
-    const auto press = press_of(*button);
+    press = press_of(*button);
     if (!press) return std::nullopt;
     if (!press->channel.empty()) sender.channel_id = press->channel;
     const auto* run = std::get_if<RunText>(&press->action);
@@ -114,11 +116,10 @@ std::optional<SlashCommand> sender_of(const Request& request) {
     const bool on_message = !sender.channel_id.empty() && is_ts(shortcut->message.ts);
     if (!on_message && shortcut->callback_id != kDeclareShortcut) return std::nullopt;
   }
-  return sender;
+  return Interaction{std::move(sender), std::move(press)};
 }
 
-Outcome handle_press(Session& session, const ButtonPress& button) {
-  const Press press = press_of(button).value();
+Outcome handle_press(Session& session, const ButtonPress& button, const Press& press) {
   const bool in_view = button.surface == Surface::kHome || button.surface == Surface::kModal;
   session.from_home = in_view;
   // A button in a DM outlives its user's membership.

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "slack/chat/front/session.h"
+#include "slack/incident/model/press.h"
 
 namespace slack::chat {
 
@@ -13,11 +14,16 @@ inline constexpr std::string_view kAddTaskShortcut = "incident.add_task";
 inline constexpr std::string_view kTimelineShortcut = "incident.add_to_timeline";
 inline constexpr std::string_view kDeclareShortcut = "incident.declare";
 
-// Returns the request's sender, with the channel whose incident it concerns. That is empty for App
-// Home and global shortcuts. Returns nothing for a button or a modal that is not this feature's.
-[[nodiscard]] std::optional<SlashCommand> sender_of(const Request& request);
+struct Interaction {
+  // Names the channel whose incident it concerns. That is empty for App Home and global shortcuts.
+  SlashCommand sender;
+  std::optional<Press> press{};  // Set for a button.
+};
 
-[[nodiscard]] Outcome handle_press(Session& session, const ButtonPress& press);
+// Returns nothing for a button or a modal that is not this feature's.
+[[nodiscard]] std::optional<Interaction> read_interaction(const Request& request);
+
+[[nodiscard]] Outcome handle_press(Session& session, const ButtonPress& button, const Press& press);
 [[nodiscard]] Outcome handle_submission(Session& session, const ViewSubmission& submission);
 [[nodiscard]] Outcome handle_shortcut(Session& session, const Shortcut& shortcut);
 

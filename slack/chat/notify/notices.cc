@@ -68,8 +68,9 @@ bool write_for_channel(MessageBuilder& out, const Turn& turn, Activity activity)
     if (emoji.empty()) emoji = channel_emoji(event);
   }
   const auto find = [&](std::string_view id) -> const Task* {
-    const auto& task =
-        tasks.try_emplace(std::string(id), find_task(turn.document, id)).first->second;
+    const auto [cached, added] = tasks.try_emplace(std::string(id));
+    std::optional<Task>& task = cached->second;
+    if (added) task = find_task(turn.document, id);
     return task ? &*task : nullptr;
   };
   for (const std::string& deed : Narrator{turn.settings, find, 2000}.deeds(activity)) {

@@ -195,7 +195,7 @@ nlohmann::json draw_form(const FormState& state, const FormValues& values, const
                          const std::vector<std::string>& warnings) {
   std::vector<Block> lead_in;
   for (const std::string& warning : warnings) lead_in.push_back({BlockKind::kSection, warning});
-  nlohmann::json blocks = parse_json(to_json(lead_in)).value();
+  nlohmann::json blocks = kit::message_blocks(lead_in);
   add_inputs(InputList(values, blocks), state, settings);
   const FormInfo& info = kForms[static_cast<std::size_t>(state.kind)];
   nlohmann::json view = kit::modal(info.title, std::move(blocks));
