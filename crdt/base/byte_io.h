@@ -1,8 +1,8 @@
 // ByteWriter, ByteReader: numbers and runs of bytes, one after another. For the store's own rows,
 // and for what peers say about every change (crdt/codec/compact_delta.h).
 //
-// Units    a number is 8 octets big-endian; a run is its length as a number, then its octets; a
-//          short run is its length as a varint, then its octets. A varint is 7 bits an octet, the
+// Units    a number is 8 bytes big-endian; a run is its length as a number, then its bytes; a
+//          short run is its length as a varint, then its bytes. A varint is 7 bits a byte, the
 //          lowest first, with the top bit set on all but the last; one number has one form.
 // Errors   reading past the end makes the reader bad() for good and yields zeros and empty runs.
 #pragma once
@@ -33,9 +33,9 @@ class ByteWriter {
     out_ += big_endian(value);
     return *this;
   }
-  ByteWriter& run(BytesView bytes) {
-    number(bytes.size());
-    out_ += bytes;
+  ByteWriter& run(BytesView data) {
+    number(data.size());
+    out_ += data;
     return *this;
   }
   ByteWriter& varint(std::uint64_t value) {
@@ -43,13 +43,13 @@ class ByteWriter {
     out_.push_back(static_cast<char>(value));
     return *this;
   }
-  ByteWriter& short_run(BytesView bytes) { return varint(bytes.size()).octets(bytes); }
-  ByteWriter& octet(std::uint8_t value) {
+  ByteWriter& short_run(BytesView data) { return varint(data.size()).bytes(data); }
+  ByteWriter& byte(std::uint8_t value) {
     out_.push_back(static_cast<char>(value));
     return *this;
   }
-  ByteWriter& octets(BytesView bytes) {
-    out_ += bytes;
+  ByteWriter& bytes(BytesView data) {
+    out_ += data;
     return *this;
   }
   [[nodiscard]] std::size_t size() const { return out_.size(); }
@@ -64,43 +64,43 @@ class ByteReader {
   explicit ByteReader(BytesView in) : in_(in) {}
 
   [[nodiscard]] std::uint64_t number() {
-    const BytesView eight = octets(8);
+    const BytesView eight = bytes(8);
     return eight.size() == 8 ? from_big_endian(eight) : 0;
   }
-  [[nodiscard]] BytesView run() { return octets(number()); }
-  [[nodiscard]] BytesView short_run() { return octets(varint()); }
+  [[nodiscard]] BytesView run() { return bytes(number()); }
+  [[nodiscard]] BytesView short_run() { return bytes(varint()); }
   // One that is longer than `size_max` makes the reader bad().
   [[nodiscard]] BytesView short_run(std::size_t size_max) {
     const std::uint64_t size = varint();
     if (size > size_max) fail();
-    return octets(size);
+    return bytes(size);
   }
   // All of `out`, or nothing of it.
   ByteReader& fill(std::span<std::uint8_t> out) {
-    const BytesView bytes = octets(out.size());
-    std::copy(bytes.begin(), bytes.end(), out.begin());
+    const BytesView read = bytes(out.size());
+    std::copy(read.begin(), read.end(), out.begin());
     return *this;
   }
 
   [[nodiscard]] std::uint64_t varint() {
     std::uint64_t value = 0;
     for (int shift = 0; shift < 64; shift += 7) {
-      const std::uint64_t octet = this->octet();
-      if (shift == 63 && octet > 1) break;  // Past 64 bits.
-      value |= (octet & 127) << shift;
-      if (octet < 128) {
-        if (octet == 0 && shift > 0) break;  // A longer form of the same number.
+      const std::uint64_t byte = this->byte();
+      if (shift == 63 && byte > 1) break;  // Past 64 bits.
+      value |= (byte & 127) << shift;
+      if (byte < 128) {
+        if (byte == 0 && shift > 0) break;  // A longer form of the same number.
         return value;
       }
     }
     fail();
     return 0;
   }
-  [[nodiscard]] std::uint8_t octet() {
-    const BytesView one = octets(1);
+  [[nodiscard]] std::uint8_t byte() {
+    const BytesView one = bytes(1);
     return one.empty() ? 0 : static_cast<std::uint8_t>(one.front());
   }
-  [[nodiscard]] BytesView octets(std::uint64_t size) {
+  [[nodiscard]] BytesView bytes(std::uint64_t size) {
     if (bad_ || size > in_.size()) {
       fail();
       return {};

@@ -19,9 +19,9 @@ std::string to_hex(BytesView bytes) {
   std::string text(bytes.size() * 2, '\0');
   char* digit = text.data();
   for (const char c : bytes) {
-    const auto octet = static_cast<unsigned char>(c);
-    *digit++ = kDigits[octet >> 4];
-    *digit++ = kDigits[octet & 15];
+    const auto byte = static_cast<unsigned char>(c);
+    *digit++ = kDigits[byte >> 4];
+    *digit++ = kDigits[byte & 15];
   }
   return text;
 }
@@ -40,17 +40,17 @@ Bytes from_hex(std::string_view text) {
 }
 
 Bytes big_endian(std::uint64_t value) {
-  const auto octet = [value](int shift) { return static_cast<char>(value >> shift); };
-  return {octet(56), octet(48), octet(40), octet(32), octet(24), octet(16), octet(8), octet(0)};
+  const auto byte = [value](int shift) { return static_cast<char>(value >> shift); };
+  return {byte(56), byte(48), byte(40), byte(32), byte(24), byte(16), byte(8), byte(0)};
 }
 
 std::uint64_t from_big_endian(BytesView eight) {
   CHECK(eight.size() == 8);
-  const auto octet = [eight](int i) {
+  const auto byte = [eight](int i) {
     return std::uint64_t{static_cast<unsigned char>(eight[static_cast<std::size_t>(i)])};
   };
-  return octet(0) << 56 | octet(1) << 48 | octet(2) << 40 | octet(3) << 32 | octet(4) << 24 |
-         octet(5) << 16 | octet(6) << 8 | octet(7);
+  return byte(0) << 56 | byte(1) << 48 | byte(2) << 40 | byte(3) << 32 | byte(4) << 24 |
+         byte(5) << 16 | byte(6) << 8 | byte(7);
 }
 
 }  // namespace crdt

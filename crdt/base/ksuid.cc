@@ -68,7 +68,7 @@ Bytes to_bytes(const Ksuid& id) {
 }
 
 Result<Ksuid> ksuid_from_bytes(BytesView bytes) {
-  if (bytes.size() != kKsuidBytes) return Error("a KSUID has 20 octets");
+  if (bytes.size() != kKsuidBytes) return Error("a KSUID has 20 bytes");
   const std::uint64_t seconds = from_big_endian(Bytes(4, '\0') + Bytes(bytes.substr(0, 4)));
   return Ksuid{static_cast<std::uint32_t>(seconds),
                {from_big_endian(bytes.substr(4, 8)), from_big_endian(bytes.substr(12, 8))}};

@@ -1,8 +1,8 @@
 // Ksuid: an identifier that sorts by the second it was made in.
 //
-// Shape    20 octets: seconds since kKsuidEpochSeconds as 4 big-endian octets, then 16 of payload,
+// Shape    20 bytes: seconds since kKsuidEpochSeconds as 4 big-endian bytes, then 16 of payload,
 //          here a RequestId, so that every peer that handles a request makes the same Ksuid.
-//          As text 27 base-62 digits (0-9A-Za-z), which sort as the octets do.
+//          As text 27 base-62 digits (0-9A-Za-z), which sort as the bytes do.
 // Units    whole seconds, from May 2014 to 2150; what lies outside is moved to the nearer end.
 // Source   segmentio/ksuid, README and base62.go.
 #pragma once

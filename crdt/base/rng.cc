@@ -31,10 +31,10 @@ void Rng::fill(std::span<std::uint8_t> out) {
 }
 
 std::uint64_t Rng::next() {
-  std::array<std::uint8_t, 8> octets;
-  fill(octets);
+  std::array<std::uint8_t, 8> bytes;
+  fill(bytes);
   std::uint64_t value = 0;
-  for (const std::uint8_t octet : octets) value = value << 8 | octet;
+  for (const std::uint8_t byte : bytes) value = value << 8 | byte;
   return value;
 }
 

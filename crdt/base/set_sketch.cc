@@ -37,8 +37,8 @@ Bytes encode(const std::vector<CodedSymbol>& symbols, SymbolForm form) {
   for (const CodedSymbol& symbol : symbols) {
     out.number(symbol.items);
     if (form == SymbolForm::kBare) continue;
-    out.octets(big_endian(symbol.check).substr(4));
-    out.octets(BytesView(reinterpret_cast<const char*>(&symbol.count), 1));
+    out.bytes(big_endian(symbol.check).substr(4));
+    out.bytes(BytesView(reinterpret_cast<const char*>(&symbol.count), 1));
   }
   return out.take();
 }
@@ -51,8 +51,8 @@ Result<std::vector<CodedSymbol>> decode_symbols(BytesView bytes, SymbolForm form
     CodedSymbol symbol;
     symbol.items = in.number();
     if (form == SymbolForm::kCounted) {
-      for (int i = 0; i < 4; ++i) symbol.check = symbol.check << 8 | in.octet();
-      symbol.count = in.octet();
+      for (int i = 0; i < 4; ++i) symbol.check = symbol.check << 8 | in.byte();
+      symbol.count = in.byte();
     }
     symbols.push_back(symbol);
   }

@@ -6,7 +6,7 @@
 //
 // Shape    symbol i holds an item with probability 1 / (1 + i/2); which symbols hold an item is
 //          drawn from the item alone, so both sides agree.
-// Size     some 1.35 to 1.7 symbols for each item that differs; 13 octets each on the wire, 8 where
+// Size     some 1.35 to 1.7 symbols for each item that differs; 13 bytes each on the wire, 8 where
 //          they are bare.
 // Laws     what a decoder that is done tells apart is exactly the symmetric difference:
 //          tests/crdt/base/set_sketch_law_test.cc.

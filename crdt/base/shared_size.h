@@ -1,6 +1,6 @@
-// shared_size: how many octets two strings both begin with.
+// shared_size: how many bytes two strings both begin with.
 //
-// Shape    by words first: neighbouring keys and paths share most of their octets.
+// Shape    by words first: neighbouring keys and paths share most of their bytes.
 #pragma once
 
 #include <algorithm>

@@ -23,13 +23,13 @@ using LeavesBuilder = capnp::List<wire::Leaf>::Builder;
 constexpr std::size_t kScratchWords = 256;
 
 // Where a document is asked for, the asker's context is named beside its own.
-static_assert(Document::kOctetsMax <= kMessageBytesMax);
-static_assert(Document::kOctetsMax / Document::kLeafOctets <= kLeavesMax);
-static_assert(2 * Document::kOctetsMax / Document::kEntryOctets <= kReplicasMax);
+static_assert(Document::kBytesMax <= kMessageBytesMax);
+static_assert(Document::kBytesMax / Document::kLeafBytes <= kLeavesMax);
+static_assert(2 * Document::kBytesMax / Document::kEntryBytes <= kReplicasMax);
 
 constexpr std::size_t kStoredLeafBytes = 96;  // A usual one: room for it is made at once.
 
-capnp::Data::Reader to_data(BytesView bytes) { return {octets(bytes), bytes.size()}; }
+capnp::Data::Reader to_data(BytesView bytes) { return {unsigned_data(bytes), bytes.size()}; }
 
 unsigned size_of(const auto& list) { return static_cast<unsigned>(list.size()); }
 

@@ -15,7 +15,7 @@ namespace {
 // Inline room for what one event touches: three peers, a few restarts each.
 using Replicas = boost::container::small_vector<ReplicaId, 16>;
 
-// The octet that begins a leaf. Others are refused: they would be of another wire version.
+// The byte that begins a leaf. Others are refused: they would be of another wire version.
 enum LeafFlags : std::uint8_t {
   kNextDot = 1,      // The dot is one after that of the leaf before.
   kSameStamp = 2,    // As the leaf before.
@@ -25,9 +25,9 @@ enum LeafFlags : std::uint8_t {
 };
 
 // What the shortest of each takes.
-constexpr std::size_t kLeafOctetsMin = 2;     // Its flags, and the length of an empty value.
-constexpr std::size_t kDotOctetsMin = 2;      // A place and a counter.
-constexpr std::size_t kReplicaOctetsMin = 3;  // A reference and two counters.
+constexpr std::size_t kLeafBytesMin = 2;     // Its flags, and the length of an empty value.
+constexpr std::size_t kDotBytesMin = 2;      // A place and a counter.
+constexpr std::size_t kReplicaBytesMin = 3;  // A reference and two counters.
 
 // Where the dots of written leaves begin: the first one of `advance` follows it.
 Dot before_first(const Delta& delta) {
@@ -101,7 +101,7 @@ class Writer {
     const bool same_stamp = leaf.stamp == before.stamp;
     const bool same_rank = leaf.rank == before.rank;
     const bool handled = handled_request(leaf.path) == leaf.stamp.request;
-    out_.octets(
+    out_.bytes(
         Bytes(1, static_cast<char>((next ? kNextDot : 0) | (same_stamp ? kSameStamp : 0) |
                                    (same_rank ? kSameRank : 0) | (handled ? kHandledPath : 0))));
     if (!next) dot(before.dot, leaf.dot);
@@ -118,7 +118,7 @@ class Writer {
       out_.varint(zigzag(static_cast<std::uint64_t>(leaf.rank.micros) -
                          static_cast<std::uint64_t>(before.rank.micros)));
     }
-    out_.varint(leaf.value.size()).octets(leaf.value);
+    out_.varint(leaf.value.size()).bytes(leaf.value);
   }
 
   ByteWriter& out_;
@@ -137,7 +137,7 @@ class Reader {
     Delta delta;
     replicas();
     vectors(delta);
-    const std::uint64_t killed = count(kLeavesMax, kDotOctetsMin);
+    const std::uint64_t killed = count(kLeavesMax, kDotBytesMin);
     Dot last;
     for (std::uint64_t i = 0; i < killed && !in_.bad(); ++i) {
       last = dot(last);
@@ -145,7 +145,7 @@ class Reader {
     }
     Leaf before;
     before.dot = before_first(delta);
-    const std::uint64_t written = count(kLeavesMax, kLeafOctetsMin);
+    const std::uint64_t written = count(kLeavesMax, kLeafBytesMin);
     for (std::uint64_t i = 0; i < written && !in_.bad(); ++i) {
       delta.written.push_back(leaf(i == 0 ? before : delta.written.back()));
     }
@@ -154,14 +154,14 @@ class Reader {
 
  private:
   // What cannot be there is refused before any of it is read.
-  std::uint64_t count(std::size_t most, std::size_t octets_each) {
+  std::uint64_t count(std::size_t most, std::size_t bytes_each) {
     const std::uint64_t count = in_.varint();
-    if (count > most || count * octets_each > in_.left()) in_.fail();
+    if (count > most || count * bytes_each > in_.left()) in_.fail();
     return in_.bad() ? 0 : count;
   }
 
   void replicas() {
-    const std::uint64_t size = count(kReplicasMax, kReplicaOctetsMin);
+    const std::uint64_t size = count(kReplicasMax, kReplicaBytesMin);
     for (std::uint64_t i = 0; i < size && !in_.bad(); ++i) {
       const BytesView name = names_.name(in_);
       const ReplicaId replica{name.size() == 8 ? from_big_endian(name) : 0};
@@ -217,7 +217,7 @@ class Reader {
   }
 
   Leaf leaf(const Leaf& before) {
-    const std::uint8_t flags = in_.octet();
+    const std::uint8_t flags = in_.byte();
     if ((flags & ~kAllFlags) != 0) in_.fail();
     Leaf leaf;
     leaf.dot =
@@ -229,7 +229,7 @@ class Reader {
         static_cast<std::int64_t>(static_cast<std::uint64_t>(before.rank.micros) + rise);
     const std::uint64_t size = in_.varint();
     if (size > kValueBytesMax) in_.fail();
-    leaf.value = in_.octets(size);
+    leaf.value = in_.bytes(size);
     return leaf;
   }
 

@@ -16,25 +16,25 @@ SentNames::Names::iterator SentNames::define(BytesView name) {
   } else {
     const auto oldest = std::prev(names_.end());
     if (oldest->message == message_) return names_.end();
-    by_octets_.erase(oldest->octets);
+    by_bytes_.erase(oldest->bytes);
     names_.splice(names_.begin(), names_, oldest);
   }
   const auto made = names_.begin();
-  made->octets = name;
+  made->bytes = name;
   const bool told = planted(Bug::kNameKeepsVersion) && made->version != 0;
   if (!told) made->version = ++versions_;
-  by_octets_.emplace(made->octets, made);
+  by_bytes_.emplace(made->bytes, made);
   return made;
 }
 
 void SentNames::refer(ByteWriter& out, BytesView name) {
   auto known = names_.end();
-  if (name.size() >= kNameOctetsMin && name.size() <= kNameOctetsMax) {
-    const auto found = by_octets_.find(name);
-    known = found != by_octets_.end() ? found->second : define(name);
+  if (name.size() >= kNameBytesMin && name.size() <= kNameBytesMax) {
+    const auto found = by_bytes_.find(name);
+    known = found != by_bytes_.end() ? found->second : define(name);
   }
   if (known == names_.end()) {
-    out.varint(2 * name.size()).octets(name);
+    out.varint(2 * name.size()).bytes(name);
     return;
   }
   if (known->message != message_) {
@@ -51,7 +51,7 @@ Bytes ToldNames::tell(const SentNames& sent) {
     if (name->slot >= versions_.size()) versions_.resize(name->slot + 1);
     if (versions_[name->slot] == name->version) continue;
     versions_[name->slot] = name->version;
-    out.varint(name->slot).varint(name->octets.size()).octets(name->octets);
+    out.varint(name->slot).varint(name->bytes.size()).bytes(name->bytes);
   }
   return out.take();
 }
@@ -60,11 +60,11 @@ bool HeardNames::define(BytesView definitions) {
   ByteReader in(definitions);
   while (!in.at_end()) {
     const std::uint64_t slot = in.varint();
-    const BytesView octets = in.octets(in.varint());
+    const BytesView bytes = in.bytes(in.varint());
     if (in.bad() || slot >= kNameSlots) return false;
-    if (octets.size() < kNameOctetsMin || octets.size() > kNameOctetsMax) return false;
+    if (bytes.size() < kNameBytesMin || bytes.size() > kNameBytesMax) return false;
     if (slot >= names_.size()) names_.resize(slot + 1);
-    names_[slot] = octets;
+    names_[slot] = bytes;
   }
   return true;
 }
@@ -72,7 +72,7 @@ bool HeardNames::define(BytesView definitions) {
 BytesView HeardNames::name(ByteReader& in) const {
   const std::uint64_t reference = in.varint();
   const std::uint64_t half = reference / 2;
-  if (reference % 2 == 0) return in.octets(half);
+  if (reference % 2 == 0) return in.bytes(half);
   if (half < names_.size() && !names_[half].empty()) return names_[half];
   in.fail();
   return {};

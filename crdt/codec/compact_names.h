@@ -1,13 +1,13 @@
 // SentNames, ToldNames, HeardNames: names that a link carries once and only refers to afterwards.
 //
-// Shape    a name is any run of octets that comes again: a replica id, an author, a document's key,
+// Shape    a name is any run of bytes that comes again: a replica id, an author, a document's key,
 //          a half of a path. A message refers to it by slot. The sender has one SentNames for all
 //          its links, so that one encoding of a message serves them all; ToldNames is what one link
 //          still has to be told before that message, HeardNames what its other end was told. Both
 //          are forgotten with the link.
-//            reference    varint: 2 * slot + 1; or 2 * length, and the octets: spelt out
-//            definitions  slot, length (varints), octets; one after another
-// Size     kNameSlots slots of at most kNameOctetsMax octets. The name used longest ago makes room,
+//            reference    varint: 2 * slot + 1; or 2 * length, and the bytes: spelt out
+//            definitions  slot, length (varints), bytes; one after another
+// Size     kNameSlots slots of at most kNameBytesMax bytes. The name used longest ago makes room,
 //          but never one that the message at hand refers to; a name without a slot is spelt out.
 // Laws     a definition says nothing about what a name is good for: whoever reads a reference
 //          judges it as if it had been spelt out.
@@ -30,10 +30,10 @@ namespace crdt {
 inline constexpr std::uint32_t kNameSlots = 2'048;
 
 // A longer name is rare, and this bounds what a peer can make a link hold: 256 KB.
-inline constexpr std::size_t kNameOctetsMax = 128;
+inline constexpr std::size_t kNameBytesMax = 128;
 
-// A reference takes up to two octets, and spelling out one more than the name.
-inline constexpr std::size_t kNameOctetsMin = 2;
+// A reference takes up to two bytes, and spelling out one more than the name.
+inline constexpr std::size_t kNameBytesMin = 2;
 
 class SentNames {
  public:
@@ -52,7 +52,7 @@ class SentNames {
   friend class ToldNames;
 
   struct Name {
-    Bytes octets;
+    Bytes bytes;
     std::uint32_t slot = 0;
     std::uint64_t version = 0;  // Of what the slot holds; counts all definitions from 1.
     std::uint64_t message = 0;  // The last one that referred to it.
@@ -62,9 +62,9 @@ class SentNames {
   Names::iterator define(BytesView name);  // end() where no slot may be taken.
 
   std::uint32_t slots_;
-  Names names_;                                     // The most recently used first.
-  std::map<BytesView, Names::iterator> by_octets_;  // Into names_.
-  std::vector<Names::iterator> used_;               // By the message at hand.
+  Names names_;                                    // The most recently used first.
+  std::map<BytesView, Names::iterator> by_bytes_;  // Into names_.
+  std::vector<Names::iterator> used_;              // By the message at hand.
   std::uint64_t versions_ = 0;
   std::uint64_t message_ = 1;
 };

@@ -55,6 +55,6 @@ struct Fragment {
 }
 
 struct Record {
-  key @0 :Data;  # Its first octet is the kind.
+  key @0 :Data;  # Its first byte is the kind.
   value @1 :Data;
 }

@@ -1,4 +1,4 @@
-// Equal for equal states of a document: what its context comes to in eight octets. Peers say it to
+// Equal for equal states of a document: what its context comes to in eight bytes. Peers say it to
 // each other, and a board's record says it of what the board shows.
 #pragma once
 

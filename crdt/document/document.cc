@@ -77,14 +77,14 @@ const Leaf* Document::winner(std::string_view path) const {
   return greatest == siblings.end() ? nullptr : &*greatest;
 }
 
-std::size_t Document::octets() const {
-  return leaf_count() * kLeafOctets + groups_.content_bytes() +
-         context_.entries().size() * kEntryOctets;
+std::size_t Document::estimated_size() const {
+  return leaf_count() * kLeafBytes + groups_.content_bytes() +
+         context_.entries().size() * kEntryBytes;
 }
 
-std::size_t Document::octets_of(const Delta& delta) {
-  std::size_t sum = delta.advance.entries().size() * kEntryOctets;
-  for (const Leaf& leaf : delta.written) sum += kLeafOctets + leaf.path.size() + leaf.value.size();
+std::size_t Document::estimated_size_of(const Delta& delta) {
+  std::size_t sum = delta.advance.entries().size() * kEntryBytes;
+  for (const Leaf& leaf : delta.written) sum += kLeafBytes + leaf.path.size() + leaf.value.size();
   return sum;
 }
 

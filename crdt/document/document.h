@@ -45,11 +45,11 @@ enum class Applied {
 
 class Document {
  public:
-  // What octets() counts for each leaf, besides its path and value, and for each vector entry. Both
-  // exceed the encoded size, so a document within kOctetsMax fits a message (crdt/codec/codec.h).
-  static constexpr std::size_t kLeafOctets = 192;
-  static constexpr std::size_t kEntryOctets = 512;
-  static constexpr std::size_t kOctetsMax = 12'582'912;
+  // What estimated_size() counts for each leaf, besides its path and value, and for each vector entry. Both
+  // exceed the encoded size, so a document within kBytesMax fits a message (crdt/codec/codec.h).
+  static constexpr std::size_t kLeafBytes = 192;
+  static constexpr std::size_t kEntryBytes = 512;
+  static constexpr std::size_t kBytesMax = 12'582'912;
 
   // The live leaves of one path, ordered by dot.
   using Siblings = std::span<const Leaf>;
@@ -79,9 +79,9 @@ class Document {
   // The sum of the hashes of all live leaves, modulo 2^64.
   [[nodiscard]] std::uint64_t leaf_sum() const { return groups_.hash_sum() + marks_.hash_sum(); }
   // An upper bound on the size of a message that holds the whole document.
-  [[nodiscard]] std::size_t octets() const;
-  // An upper bound on how much `delta` adds to octets().
-  [[nodiscard]] static std::size_t octets_of(const Delta& delta);
+  [[nodiscard]] std::size_t estimated_size() const;
+  // An upper bound on how much `delta` adds to estimated_size().
+  [[nodiscard]] static std::size_t estimated_size_of(const Delta& delta);
 
   // --- Lookups. Their cost does not depend on the number of other entities. ---
 

@@ -2,7 +2,7 @@
 //
 // Shape    for each replica an array of its live counters in order, each with its place. A replica
 //          counts upwards, so what it writes goes to the end of its array; what dies leaves no gap.
-// Size     16 octets a dot where a Place has 8: one that is looked up costs a few misses of the
+// Size     16 bytes a dot where a Place has 8: one that is looked up costs a few misses of the
 //          cache, and a document of thousands of leaves moves some kilobytes when one dies.
 #pragma once
 

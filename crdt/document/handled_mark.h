@@ -5,7 +5,7 @@
 // that no mark can express stays a Leaf.
 //
 // Shape    ordered by request, then dot. The path is "h/<32 hex digits of the request id>".
-// Size     64 octets.
+// Size     64 bytes.
 #pragma once
 
 #include <array>
@@ -22,7 +22,7 @@
 
 namespace crdt {
 
-// Up to `kMax` octets in place.
+// Up to `kMax` bytes in place.
 template <std::size_t kMax>
 class ShortBytes {
   static_assert(kMax <= 255);
@@ -31,21 +31,21 @@ class ShortBytes {
   // REQUIRES bytes.size() <= kMax.
   explicit ShortBytes(BytesView bytes) : size_(static_cast<std::uint8_t>(bytes.size())) {
     CHECK(bytes.size() <= kMax);
-    bytes.copy(octets_.data(), kMax);
+    bytes.copy(bytes_.data(), kMax);
   }
 
-  [[nodiscard]] BytesView view() const { return {octets_.data(), size_}; }
+  [[nodiscard]] BytesView view() const { return {bytes_.data(), size_}; }
 
   bool operator==(const ShortBytes&) const = default;
 
  private:
-  std::array<char, kMax> octets_{};
+  std::array<char, kMax> bytes_{};
   std::uint8_t size_ = 0;
 };
 
 struct HandledMark {
   static constexpr std::size_t kNoteBytesMax = 8;           // The number of an event.
-  static constexpr std::size_t kPackedAuthorBytesMax = 14;  // What is left of the 64 octets.
+  static constexpr std::size_t kPackedAuthorBytesMax = 14;  // What is left of the 64 bytes.
 
   RequestId request;
   Dot dot;

@@ -1,6 +1,6 @@
 // Record: an immutable fact under an ordered key: a timeline event, a request record, a picture.
 //
-// Shape    the key's first octet is the record's kind; the rest sorts as the records should be read
+// Shape    the key's first byte is the record's kind; the rest sorts as the records should be read
 //          (a KSUID, a content hash). The value is the kind's own. Records replicate by union of
 //          keys.
 // Size     kRecordKeyBytesMax and kRecordValueBytesMax bound what a peer may send.

@@ -45,8 +45,8 @@ StateHash state_hash(const Document& document) {
   const Bytes form = canonical_form(document);
   std::array<unsigned char, crypto_generichash_BYTES_MIN> digest;
   static_assert(digest.size() == 16);
-  CHECK(crypto_generichash(digest.data(), digest.size(), octets(form), form.size(), nullptr, 0) ==
-        0);
+  CHECK(crypto_generichash(digest.data(), digest.size(), unsigned_data(form), form.size(), nullptr,
+                           0) == 0);
   const BytesView view(reinterpret_cast<const char*>(digest.data()), digest.size());
   return {from_big_endian(view.substr(0, 8)), from_big_endian(view.substr(8))};
 }

@@ -2,7 +2,7 @@
 // bug or a forged dot.
 //
 // Shape    128 bits of BLAKE2b over the context, then every live leaf in the order of dots; each
-//          number as 8 big-endian octets, each string with its length before it. The form is part
+//          number as 8 big-endian bytes, each string with its length before it. The form is part
 //          of the wire version: peers compare it.
 #pragma once
 

@@ -96,7 +96,7 @@ class GroupBy {
   void write(ByteWriter& out) const {
     out.varint(groups_.size());
     for (const auto& [key, value] : groups_) value.write(out.short_run(key));
-    out.octet(overflow_ ? 1 : 0);
+    out.byte(overflow_ ? 1 : 0);
     if (overflow_) overflow_->write(out);
   }
 
@@ -106,7 +106,7 @@ class GroupBy {
       M& value = result.at(in.short_run());
       value.combine(M::read(in));
     }
-    if (in.octet() != 0) result.spill().combine(M::read(in));
+    if (in.byte() != 0) result.spill().combine(M::read(in));
     return result;
   }
 

@@ -48,11 +48,11 @@ struct Extreme {
     if (other.value) add(*other.value);
   }
   void write(ByteWriter& out) const {
-    out.octet(value ? 1 : 0);
+    out.byte(value ? 1 : 0);
     if (value) Sum{*value}.write(out);
   }
   [[nodiscard]] static Extreme read(ByteReader& in) {
-    return in.octet() == 0 ? Extreme{} : Extreme{Sum::read(in).value};
+    return in.byte() == 0 ? Extreme{} : Extreme{Sum::read(in).value};
   }
 
   bool operator==(const Extreme&) const = default;

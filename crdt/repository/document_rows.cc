@@ -225,7 +225,7 @@ Result<std::optional<Bytes>> export_document(Transaction& txn, const std::string
   return std::optional(ByteWriter()
                            .reserve(header->size() + others.size() + sizeof(std::uint64_t))
                            .short_run(*header)
-                           .octets(others)
+                           .bytes(others)
                            .take());
 }
 

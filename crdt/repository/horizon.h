@@ -6,7 +6,7 @@
 //            of/<key>    those that belong to the document `key`, and were made earlier than this
 //          Each is a time as text, and of several values the latest counts: it only grows.
 // Units    seconds since the Unix epoch, as Slack counts them: records carry what Slack signed.
-// Size     some forty octets for each document that somebody had forgotten.
+// Size     some forty bytes for each document that somebody had forgotten.
 // Laws     a record is judged by what it says itself, never by when it came, so that peers with
 //          equal documents hold equal records: tests/crdt/repository/retention_test.cc.
 // Errors   values that are no time, and keys that are no document's, are passed over: peers write

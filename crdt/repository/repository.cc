@@ -29,11 +29,11 @@ bool has_gap(const Document& document, const Delta& delta) {
 // A delta that does not grow the document is accepted at any size.
 bool exceeds_size_limit(const Document& document, const Delta& delta, ReplicaId self) {
   const bool own = delta.advance.of(self) > document.context().of(self);
-  const std::size_t limit = own ? Repository::kOwnOctetsMax : Document::kOctetsMax;
-  if (document.octets() + Document::octets_of(delta) <= limit) return false;
+  const std::size_t limit = own ? Repository::kOwnBytesMax : Document::kBytesMax;
+  if (document.estimated_size() + Document::estimated_size_of(delta) <= limit) return false;
   Document after = document;  // The estimate above ignores removed and duplicate leaves.
   after.apply(delta);
-  return after.octets() > limit && after.octets() > document.octets();
+  return after.estimated_size() > limit && after.estimated_size() > document.estimated_size();
 }
 
 }  // namespace

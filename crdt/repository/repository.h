@@ -64,7 +64,7 @@ class Repository {
  public:
   // Local changes cannot grow a document beyond this size. The remainder is reserved for concurrent
   // writes on the other side of a network partition.
-  static constexpr std::size_t kOwnOctetsMax = Document::kOctetsMax / 4 * 3;
+  static constexpr std::size_t kOwnBytesMax = Document::kBytesMax / 4 * 3;
 
   // Called once for each new record key.
   using OnInsert = std::function<void(const Record&)>;

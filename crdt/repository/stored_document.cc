@@ -20,9 +20,9 @@ constexpr const char* kTooLarge = "it exceeds the document size limit";
 
 struct StoredDocument::Judged {
   std::vector<Dot> dots;
-  Leaf leaf;               // The last one, whose memory serves for the next.
-  std::string path;        // Of the one before it.
-  std::size_t octets = 0;  // As Document::octets() counts them.
+  Leaf leaf;              // The last one, whose memory serves for the next.
+  std::string path;       // Of the one before it.
+  std::size_t bytes = 0;  // As Document::estimated_size() counts them.
 };
 
 // nullptr where the row makes sense.
@@ -32,7 +32,7 @@ const char* StoredDocument::judge(const Row& row, Judged& judged) {
     if (!mark) return "an idempotency marker is malformed";
     as_here_ = as_here_ && keyspace::is_mark_of(row.name, mark->dot);
     judged.dots.push_back(mark->dot);
-    judged.octets += Document::kLeafOctets;
+    judged.bytes += Document::kLeafBytes;
     leaf_sum_ += hash_of(*mark);
     return nullptr;
   }
@@ -47,9 +47,9 @@ const char* StoredDocument::judge(const Row& row, Judged& judged) {
     const bool rises = leaves == 0 || order < 0 || (order == 0 && before < leaf.dot);
     as_here_ = as_here_ && rises && group_of(leaf.path) == row.name.substr(1) && !pack(leaf);
     judged.dots.push_back(leaf.dot);
-    judged.octets += Document::kLeafOctets + leaf.path.size() + leaf.value.size();
+    judged.bytes += Document::kLeafBytes + leaf.path.size() + leaf.value.size();
     // At once: what a leaf shares with the one before it takes the sender nothing.
-    if (judged.octets > Document::kOctetsMax) return kTooLarge;
+    if (judged.bytes > Document::kBytesMax) return kTooLarge;
     leaf_sum_ += hash_of(leaf);
     judged.path = leaf.path;
     before = leaf.dot;
@@ -79,8 +79,8 @@ Result<StoredDocument> StoredDocument::read(BytesView bytes) {
   const bool counts = std::all_of(entries.begin(), entries.end(),
                                   [](const auto& entry) { return entry.second <= kCounterMax; });
   if (!counts) return Error("its version vector is malformed");
-  const std::size_t octets = judged.octets + entries.size() * Document::kEntryOctets;
-  if (octets > Document::kOctetsMax) return Error(kTooLarge);
+  const std::size_t raw = judged.bytes + entries.size() * Document::kEntryBytes;
+  if (raw > Document::kBytesMax) return Error(kTooLarge);
   std::sort(dots.begin(), dots.end());
   const bool twice = std::adjacent_find(dots.begin(), dots.end()) != dots.end();
   const bool covered = std::all_of(dots.begin(), dots.end(),

@@ -2,7 +2,7 @@
 // side makes a Document of it: one passes its rows on, the other judges them and puts them down.
 //
 // Shape    the header (crdt/repository/document_rows.h), then each other row in their order: what
-//          stands behind the document's key, from the 00 octet on (crdt/repository/keyspace.h), and
+//          stands behind the document's key, from the 00 byte on (crdt/repository/keyspace.h), and
 //          the value.
 // Laws     where as_here(), the rows hold what a Repository here would store of fragment(), by the
 //          same names. Another release may lay them out otherwise: then fragment() is merged.

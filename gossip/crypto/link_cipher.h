@@ -1,7 +1,7 @@
 // LinkCipher: one direction of a link: a Noise CipherState that both ends rekey at the same
 // message.
 //
-// Shape    both ends count messages and ciphertext octets since the last rekey, and rekey after the
+// Shape    both ends count messages and ciphertext bytes since the last rekey, and rekey after the
 //          message that reaches either bound; so nothing about it is sent. rekey() itself is for
 //          rekeying by time: the sender says so in a message, and both ends call it after that one.
 // Errors   those of CipherState; after one the direction is out of step for good.

@@ -15,12 +15,12 @@ namespace {
 // A number modulo the order of the curve's base point.
 using Scalar = Secret<struct ScalarTag, crypto_core_ed25519_SCALARBYTES>;
 using WideNumber = Secret<struct WideNumberTag, crypto_core_ed25519_NONREDUCEDSCALARBYTES>;
-using Octets = std::span<const std::uint8_t>;
+using ByteSpan = std::span<const std::uint8_t>;
 
 static_assert(sizeof(WideNumber) == crypto_hash_sha512_BYTES);
 static_assert(kSignatureBytes == 2 * kKeyBytes);
 
-constexpr std::uint8_t kSignBit = 0x80;  // Of a point's last octet.
+constexpr std::uint8_t kSignBit = 0x80;  // Of a point's last byte.
 
 Scalar reduced(const WideNumber& number) {
   Scalar scalar;
@@ -28,10 +28,10 @@ Scalar reduced(const WideNumber& number) {
   return scalar;
 }
 
-Scalar hashed(std::initializer_list<Octets> parts) {
+Scalar hashed(std::initializer_list<ByteSpan> parts) {
   crypto_hash_sha512_state state;
   crypto_hash_sha512_init(&state);
-  for (const Octets part : parts) crypto_hash_sha512_update(&state, part.data(), part.size());
+  for (const ByteSpan part : parts) crypto_hash_sha512_update(&state, part.data(), part.size());
   WideNumber number;
   crypto_hash_sha512_final(&state, number.bytes.data());
   wipe({reinterpret_cast<std::uint8_t*>(&state), sizeof(state)});
@@ -66,13 +66,13 @@ VerifyKey verify_key_of(const PrivateKey& identity) { return edwards_pair_of(ide
 Signature sign(const PrivateKey& identity, std::string_view purpose, crdt::BytesView bytes) {
   const EdwardsPair pair = edwards_pair_of(identity);
   const crdt::Bytes text = text_to_sign(purpose, bytes);
-  const Octets message(crdt::octets(text), text.size());
+  const ByteSpan message(crdt::unsigned_data(text), text.size());
   // What the specification calls hash1 begins with 2^256 - 2, which begins no point.
   std::array<std::uint8_t, kKeyBytes> first{};
   first.fill(0xff);
   first[0] = 0xfe;
-  const std::array<std::uint8_t, 64> no_random_octets{};
-  const Scalar nonce = hashed({first, pair.secret.bytes, message, no_random_octets});
+  const std::array<std::uint8_t, 64> no_random_bytes{};
+  const Scalar nonce = hashed({first, pair.secret.bytes, message, no_random_bytes});
   Signature signature;
   const std::span<std::uint8_t> point(signature.bytes.data(), kKeyBytes);
   CHECK(crypto_scalarmult_ed25519_base_noclamp(point.data(), nonce.bytes.data()) == 0);

@@ -5,7 +5,7 @@
 //          is its PublicKey as a point of the Edwards curve; of the two there are, that of sign 0.
 //          Signatures are plain Ed25519's, and verifies() of gossip/crypto/signing_keys.h judges
 //          them.
-// Laws     signing is deterministic, as Ed25519's is: the random octets that XEdDSA allows for are
+// Laws     signing is deterministic, as Ed25519's is: the random bytes that XEdDSA allows for are
 //          zeros. tests/gossip/crypto/node_signature_test.cc.
 // Source   Perrin, "The XEdDSA and VXEdDSA Signature Schemes", revision 1, sections 2.3 and 3.1.
 #pragma once

@@ -25,7 +25,7 @@ constexpr std::uint64_t kRekeyNonce = std::numeric_limits<std::uint64_t>::max();
 
 using Nonce = std::array<unsigned char, crypto_aead_chacha20poly1305_ietf_NPUBBYTES>;
 
-Nonce nonce_octets(std::uint64_t counter) {
+Nonce nonce_bytes(std::uint64_t counter) {
   Nonce nonce{};
   for (std::size_t i = 0; i < 8; ++i) {
     nonce[4 + i] = static_cast<unsigned char>(counter >> (8 * i));
@@ -34,12 +34,13 @@ Nonce nonce_octets(std::uint64_t counter) {
 }
 
 Bytes seal(const CipherKey& key, std::uint64_t counter, BytesView associated, BytesView plaintext) {
-  const Nonce nonce = nonce_octets(counter);
+  const Nonce nonce = nonce_bytes(counter);
   Bytes result(plaintext.size() + kTagBytes, '\0');
   auto* out = reinterpret_cast<unsigned char*>(result.data());
-  CHECK(crypto_aead_chacha20poly1305_ietf_encrypt(
-            out, nullptr, crdt::octets(plaintext), plaintext.size(), crdt::octets(associated),
-            associated.size(), nullptr, nonce.data(), key.bytes.data()) == 0);
+  CHECK(crypto_aead_chacha20poly1305_ietf_encrypt(out, nullptr, crdt::unsigned_data(plaintext),
+                                                  plaintext.size(), crdt::unsigned_data(associated),
+                                                  associated.size(), nullptr, nonce.data(),
+                                                  key.bytes.data()) == 0);
   return result;
 }
 
@@ -53,12 +54,13 @@ Result<Bytes> CipherState::encrypt(BytesView associated, BytesView plaintext) {
 Result<Bytes> CipherState::decrypt(BytesView associated, BytesView ciphertext) {
   if (nonce_ == kRekeyNonce) return Error{"the cipher has used all its nonces"};
   if (ciphertext.size() < kTagBytes) return Error{"a message is too short to authenticate"};
-  const Nonce nonce = nonce_octets(nonce_);
+  const Nonce nonce = nonce_bytes(nonce_);
   Bytes result(ciphertext.size() - kTagBytes, '\0');
   auto* out = reinterpret_cast<unsigned char*>(result.data());
-  if (crypto_aead_chacha20poly1305_ietf_decrypt(
-          out, nullptr, nullptr, crdt::octets(ciphertext), ciphertext.size(),
-          crdt::octets(associated), associated.size(), nonce.data(), key_.bytes.data()) != 0) {
+  if (crypto_aead_chacha20poly1305_ietf_decrypt(out, nullptr, nullptr,
+                                                crdt::unsigned_data(ciphertext), ciphertext.size(),
+                                                crdt::unsigned_data(associated), associated.size(),
+                                                nonce.data(), key_.bytes.data()) != 0) {
     return Error{"a message does not authenticate"};
   }
   ++nonce_;

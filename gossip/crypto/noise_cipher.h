@@ -1,6 +1,6 @@
 // CipherState: one key and its message counter; ChaCha20-Poly1305 for one direction.
 //
-// Shape    the nonce is the counter: 4 zero octets, then 8 little-endian. It is never sent, so a
+// Shape    the nonce is the counter: 4 zero bytes, then 8 little-endian. It is never sent, so a
 //          message that is lost, repeated or moved does not authenticate.
 // Size     a ciphertext is kTagBytes longer than its plaintext.
 // Laws     no copies: two states of one key would repeat a nonce. Of a moved-from state only the

@@ -19,10 +19,10 @@ constexpr std::string_view kNameXxPsk3 = "Noise_XXpsk3_25519_ChaChaPoly_BLAKE2b"
 
 constexpr std::size_t kMessages = 3;  // Both patterns.
 
-// REQUIRES octets.size() == kKeyBytes.
-PublicKey public_key_from(BytesView octets) {
+// REQUIRES bytes.size() == kKeyBytes.
+PublicKey public_key_from(BytesView bytes) {
   PublicKey key;
-  std::copy_n(octets.begin(), kKeyBytes, key.bytes.begin());
+  std::copy_n(bytes.begin(), kKeyBytes, key.bytes.begin());
   return key;
 }
 
@@ -112,14 +112,14 @@ Result<void> Handshake::read_key(Token token, BytesView& rest) {
   const bool sealed = token == Token::kS && symmetric_.has_key();
   const std::size_t size = kKeyBytes + (sealed ? kTagBytes : 0);
   if (rest.size() < size) return Error{"a handshake message is too short"};
-  const BytesView octets = rest.substr(0, size);
+  const BytesView bytes = rest.substr(0, size);
   rest.remove_prefix(size);
   if (token == Token::kE) {
-    remote_ephemeral_ = public_key_from(octets);
+    remote_ephemeral_ = public_key_from(bytes);
     mix_ephemeral(*remote_ephemeral_);
     return {};
   }
-  const Result<Bytes> key = symmetric_.decrypt_and_hash(octets);
+  const Result<Bytes> key = symmetric_.decrypt_and_hash(bytes);
   if (!key) return key.error();
   remote_static_ = public_key_from(*key);
   return {};

@@ -4,7 +4,7 @@
 //          Each message carries a payload. The first one's is in the clear (with a pre-shared key:
 //          under a key that anyone can compute); the second's is readable by whoever dialled; the
 //          third's only by the peer whose static key the initiator has seen proven.
-// Size     a message has at most kNoiseMessageBytesMax octets.
+// Size     a message has at most kNoiseMessageBytesMax bytes.
 // Errors   after the first Error the handshake is dead: every later call returns that Error.
 //          Calling out of turn is a bug.
 // Source   Noise Protocol Framework, revision 34, sections 5.3, 7.5 and 9.

@@ -21,7 +21,7 @@ class Hasher {
   Hasher& operator=(const Hasher&) = delete;
 
   void add(BytesView bytes) {
-    CHECK(crypto_generichash_update(&state_, crdt::octets(bytes), bytes.size()) == 0);
+    CHECK(crypto_generichash_update(&state_, crdt::unsigned_data(bytes), bytes.size()) == 0);
   }
 
   void finish(std::span<std::uint8_t, kHashBytes> out) {

@@ -18,11 +18,11 @@ namespace {
 
 template <class Key>
 Result<Key> key_from_hex(std::string_view text) {
-  Bytes octets = crdt::from_hex(text);
-  const bool whole = octets.size() == kKeyBytes;
+  Bytes bytes = crdt::from_hex(text);
+  const bool whole = bytes.size() == kKeyBytes;
   Key key;
-  if (whole) std::copy(octets.begin(), octets.end(), key.bytes.begin());
-  sodium_memzero(octets.data(), octets.size());
+  if (whole) std::copy(bytes.begin(), bytes.end(), key.bytes.begin());
+  sodium_memzero(bytes.data(), bytes.size());
   if (!whole) return Error{"a key must be 64 hexadecimal digits"};
   return key;
 }

@@ -1,8 +1,8 @@
 // The keys of the Noise protocol: X25519 key pairs, the pre-shared key, and Secret, which wipes
 // itself.
 //
-// Shape    32 octets each. PublicKey is a peer's identity: it is compared, ordered, shown.
-// Laws     a Secret's octets are zeroed where it dies; its == takes the same time for any content.
+// Shape    32 bytes each. PublicKey is a peer's identity: it is compared, ordered, shown.
+// Laws     a Secret's bytes are zeroed where it dies; its == takes the same time for any content.
 // Errors   a point of low order (a Diffie-Hellman result of zeros) is refused: with it a peer could
 //          force the session's keys.
 // Source   Noise Protocol Framework, revision 34, sections 4.1 and 12.1; RFC 7748.

@@ -12,7 +12,7 @@ using crdt::Result;
 
 namespace {
 
-// Noise truncates an HKDF output of HASHLEN octets to a key of 32.
+// Noise truncates an HKDF output of HASHLEN bytes to a key of 32.
 CipherState cipher_from(const HashSecret& output) {
   CipherKey key;
   std::copy_n(output.bytes.begin(), kKeyBytes, key.bytes.begin());

@@ -7,8 +7,8 @@ namespace gossip {
 std::uint64_t secret_mark(crdt::BytesView secret) {
   if (secret.empty()) return 0;
   const Hash hash = blake2b({"muster secret mark 1", secret});
-  const crdt::BytesView octets = view_of(hash);
-  return crdt::from_big_endian(octets.substr(0, sizeof(std::uint64_t)));
+  const crdt::BytesView bytes = view_of(hash);
+  return crdt::from_big_endian(bytes.substr(0, sizeof(std::uint64_t)));
 }
 
 }  // namespace gossip

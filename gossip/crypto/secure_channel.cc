@@ -30,7 +30,7 @@ void append_message(BytesView message, Bytes& out) {
   out += message;
 }
 
-// REQUIRES two octets.
+// REQUIRES two bytes.
 std::size_t length_of(BytesView message) {
   return static_cast<std::size_t>(static_cast<unsigned char>(message[0])) << 8 |
          static_cast<unsigned char>(message[1]);

@@ -1,8 +1,8 @@
 // SecureChannel: one end of an encrypted, mutually authenticated link over a byte stream. Sans-IO:
 // the owner carries bytes between the stream and this, in order, and keeps the deadlines.
 //
-// Shape    the stream is a run of messages, each a big-endian u16 length and that many octets of
-//          Noise. The three of the handshake come first; then each plaintext is one kind octet and
+// Shape    the stream is a run of messages, each a big-endian u16 length and that many bytes of
+//          Noise. The three of the handshake come first; then each plaintext is one kind byte and
 //          a body:
 //            0 last   the last part of a frame, or the whole of it
 //            1 more   a part of a frame that goes on; always of kPartBytesMax
@@ -10,7 +10,7 @@
 //          Rekeying by volume needs no message: gossip/crypto/link_cipher.h.
 //          A handshake payload travels each way: the responder's in message 2, where whoever dials
 //          can read it, so nothing secret; the initiator's in message 3, for the responder alone.
-// Size     an unknown peer can make this hold kHandshakeMessageBytesMax octets; a known one, one
+// Size     an unknown peer can make this hold kHandshakeMessageBytesMax bytes; a known one, one
 //          Noise message and one frame of kFrameBytesMax.
 // Laws     however the stream is cut into pieces, the same frames come out.
 //          The initiator is established when it has *sent* message 3. That the responder took it,
@@ -38,14 +38,14 @@ namespace gossip {
 // The largest application frame: a batch of 1 MiB of content, and 64 KiB for the message around it.
 inline constexpr std::size_t kFrameBytesMax = (1 << 20) + (64 << 10);
 
-// A handshake message is at most 112 octets and a payload. One page is what an unknown peer may
+// A handshake message is at most 112 bytes and a payload. One page is what an unknown peer may
 // make a process hold, many times over.
 inline constexpr std::size_t kHandshakeMessageBytesMax = 4'096;
 
 // What an owner may hand in: leaves room for keys and tags in any message.
 inline constexpr std::size_t kHandshakePayloadBytesMax = 3'840;
 
-// What a Noise message carries of a frame, after the tag and the kind octet.
+// What a Noise message carries of a frame, after the tag and the kind byte.
 inline constexpr std::size_t kPartBytesMax = kNoiseMessageBytesMax - kTagBytes - 1;
 
 // Why an initiator gives up at the first answer. The prologue holds cluster id and wire version.

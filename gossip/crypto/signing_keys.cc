@@ -32,7 +32,7 @@ KeyPair pair_of(const SigningSeed& seed) {
 
 // Keyed BLAKE2b, which is a MAC and so a key derivation function.
 void derive(std::span<std::uint8_t> out, std::span<const std::uint8_t> key, BytesView subject) {
-  CHECK(crypto_generichash(out.data(), out.size(), crdt::octets(subject), subject.size(),
+  CHECK(crypto_generichash(out.data(), out.size(), crdt::unsigned_data(subject), subject.size(),
                            key.data(), key.size()) == 0);
 }
 
@@ -47,22 +47,22 @@ SigningSeed draw_signing_seed(crdt::Rng& rng) {
 VerifyKey verify_key_of(const SigningSeed& seed) { return pair_of(seed).verify; }
 
 Bytes text_to_sign(std::string_view purpose, BytesView bytes) {
-  return crdt::ByteWriter().run(purpose).octets(bytes).take();
+  return crdt::ByteWriter().run(purpose).bytes(bytes).take();
 }
 
 Signature sign(const SigningSeed& seed, std::string_view purpose, BytesView bytes) {
   const KeyPair pair = pair_of(seed);
   const Bytes text = text_to_sign(purpose, bytes);
   Signature signature;
-  CHECK(crypto_sign_detached(signature.bytes.data(), nullptr, crdt::octets(text), text.size(),
-                             pair.sign.bytes.data()) == 0);
+  CHECK(crypto_sign_detached(signature.bytes.data(), nullptr, crdt::unsigned_data(text),
+                             text.size(), pair.sign.bytes.data()) == 0);
   return signature;
 }
 
 bool verifies(const VerifyKey& key, std::string_view purpose, BytesView bytes,
               const Signature& signature) {
   const Bytes text = text_to_sign(purpose, bytes);
-  return crypto_sign_verify_detached(signature.bytes.data(), crdt::octets(text), text.size(),
+  return crypto_sign_verify_detached(signature.bytes.data(), crdt::unsigned_data(text), text.size(),
                                      key.bytes.data()) == 0;
 }
 
@@ -86,7 +86,7 @@ crdt::Result<SigningSeed> signing_seed_from_hex(std::string_view text) {
 
 PreSharedKey derive_key(const PreSharedKey& secret, std::string_view purpose, BytesView subject) {
   PreSharedKey key;
-  derive(key.bytes, secret.bytes, crdt::ByteWriter().run(purpose).octets(subject).take());
+  derive(key.bytes, secret.bytes, crdt::ByteWriter().run(purpose).bytes(subject).take());
   return key;
 }
 

@@ -251,7 +251,7 @@ std::uint64_t Peer::roster_refusals() const { return parts_->refusals.count(); }
 const std::deque<std::string>& Peer::last_refusals() const { return parts_->refusals.recent(); }
 std::uint64_t Peer::violations() const { return parts_->refusals.violations(); }
 const Comparer& Peer::comparer() const { return parts_->replicator.anti_entropy().comparer(); }
-std::uint64_t Peer::compare_octets() const { return parts_->replicator.comparison_bytes(); }
+std::uint64_t Peer::compare_bytes() const { return parts_->replicator.comparison_bytes(); }
 std::uint64_t Peer::united() const { return parts_->replicator.anti_entropy().documents_united(); }
 
 }  // namespace gossip

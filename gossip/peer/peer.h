@@ -149,7 +149,7 @@ class Peer : public PeerLimits {
   // The results of anti-entropy checks.
   [[nodiscard]] const Comparer& comparer() const;
   // Bytes sent for set reconciliation and anti-entropy checks, without the names that checks found.
-  [[nodiscard]] std::uint64_t compare_octets() const;
+  [[nodiscard]] std::uint64_t compare_bytes() const;
   // Documents that had two states under one version vector and were merged here.
   [[nodiscard]] std::uint64_t united() const;
 

@@ -14,7 +14,7 @@ bool fits_addresses(std::string_view address) {
 crdt::Bytes addresses_body(const Addresses& addresses) {
   crdt::ByteWriter out;
   for (const MemberAddress& entry : addresses.entries) {
-    out.octets(view_of(entry.key.bytes)).short_run(entry.address);
+    out.bytes(view_of(entry.key.bytes)).short_run(entry.address);
   }
   return out.take();
 }

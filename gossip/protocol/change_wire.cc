@@ -31,8 +31,8 @@ Bytes push_body(std::uint64_t seq, bool firsthand, const crdt::Change& change,
     crdt::write_compact(out, part.delta, names);
   }
   for (const crdt::Record& record : change.records) {
-    out.varint(record.key.size()).octets(record.key);
-    out.varint(record.value.size()).octets(record.value);
+    out.varint(record.key.size()).bytes(record.key);
+    out.varint(record.value.size()).bytes(record.value);
   }
   return out.take();
 }
@@ -58,8 +58,8 @@ Result<Push> decode_push(BytesView body, const crdt::HeardNames& names) {
     push.change.deltas.push_back({std::move(key), std::move(*delta)});
   }
   while (!in.at_end()) {
-    const BytesView key = in.octets(in.varint());
-    const BytesView value = in.octets(in.varint());
+    const BytesView key = in.bytes(in.varint());
+    const BytesView value = in.bytes(in.varint());
     if (in.bad() || !record_fits(key.size(), value.size()) ||
         push.change.records.size() == kListMax) {
       return Error("a push has a record that exceeds a limit");
@@ -69,7 +69,7 @@ Result<Push> decode_push(BytesView body, const crdt::HeardNames& names) {
   return push;
 }
 
-// Rows are mostly acknowledged in the order of their numbers: then each but the first is one octet.
+// Rows are mostly acknowledged in the order of their numbers: then each but the first is one byte.
 Bytes pushed_body(const Pushed& pushed) {
   ByteWriter out;
   std::uint64_t before = 0;

@@ -18,7 +18,7 @@
 
 namespace gossip {
 
-// Leaves written and killed by all deltas of one Push. A leaf of three octets takes a few hundred
+// Leaves written and killed by all deltas of one Push. A leaf of three bytes takes a few hundred
 // in memory: this bounds what one Push can grow to.
 inline constexpr std::size_t kPushDotsMax = 16'384;
 

@@ -44,7 +44,7 @@ Bytes compare_body(const Compare& compare) {
   for (const std::uint64_t number : compare.numbers) out.number(number);
   out.short_run(compare.symbols);
   out.varint(compare.wanted.size());
-  for (const std::uint32_t hash : compare.wanted) out.octets(crdt::big_endian(hash).substr(4));
+  for (const std::uint32_t hash : compare.wanted) out.bytes(crdt::big_endian(hash).substr(4));
   out.varint(compare.documents.size());
   for (const DocumentHash& one : compare.documents) out.short_run(one.key).number(one.hash);
   out.varint(compare.records.size());
@@ -63,7 +63,7 @@ crdt::Result<std::optional<Compare>> decode_compare(BytesView body) {
   compare.symbols = Bytes(in.short_run());
   read_list(in, Compare::kDifferMax, [&] {
     std::uint32_t hash = 0;
-    for (int i = 0; i < 4; ++i) hash = hash << 8 | in.octet();
+    for (int i = 0; i < 4; ++i) hash = hash << 8 | in.byte();
     compare.wanted.push_back(hash);
   });
   read_list(in, Compare::kNamesMax, [&] { read_document(in, compare); });

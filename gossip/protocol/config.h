@@ -95,12 +95,12 @@ struct Config {
   // Two peers that each hold so many documents and records find out in what they differ before a
   // scan names all (gossip/sync/survey.h), which of fewer takes as little. At least 1.
   std::size_t survey_min = 1'000;
-  // So many names are compared at a time, each of some 80 octets in memory: a hundred thousand
+  // So many names are compared at a time, each of some 80 bytes in memory: a hundred thousand
   // channels at once, so that their sketch begins once. At least 1.
   std::size_t survey_part_max = 131'072;
 
   // What nobody waits for, acknowledgements of pushes and news of links, may wait this long for a
-  // frame that goes to the same peer anyway: where frames are dear, not octets. Replies that wait
+  // frame that goes to the same peer anyway: where frames are dear, not bytes. Replies that wait
   // for acknowledgements (node::ReplicaConfig) wait with them, so 0 where people are served. Below
   // ping_after, or pings go out meanwhile.
   std::chrono::milliseconds linger{0};
@@ -119,7 +119,7 @@ struct Config {
   std::chrono::milliseconds walk_every{std::chrono::hours(24)};
 
   // How often this peer compares all it holds with each linked one of a greater key
-  // (gossip/sync/comparer.h), which takes some twenty octets where nothing differs.
+  // (gossip/sync/comparer.h), which takes some twenty bytes where nothing differs.
   std::chrono::milliseconds compare_every{std::chrono::hours(1)};
 
   // A peer may say that this process wrote what is not here: its memory was put back while it ran,

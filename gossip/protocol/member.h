@@ -17,7 +17,7 @@
 
 namespace gossip {
 
-// The first eight octets of a member's public key.
+// The first eight bytes of a member's public key.
 struct MemberId {
   std::uint64_t value = 0;
 

@@ -24,7 +24,7 @@ using crdt::BytesView;
 using crdt::Error;
 using crdt::Result;
 
-capnp::Data::Reader data_of(BytesView bytes) { return {crdt::octets(bytes), bytes.size()}; }
+capnp::Data::Reader data_of(BytesView bytes) { return {crdt::unsigned_data(bytes), bytes.size()}; }
 
 Bytes bytes_of(capnp::Data::Reader data) {
   return {reinterpret_cast<const char*>(data.begin()), data.size()};

@@ -3,7 +3,7 @@
 // Shape    keys ascend, so that each says only how it differs from the one before, as contexts do;
 //          a replica id is spelt out once and a number from then on. Who answers says of a document
 //          that the other has named which one it is, and how the contexts differ.
-// Size     some five octets a document: a hundred that differ take a fifth of the sketch that found
+// Size     some five bytes a document: a hundred that differ take a fifth of the sketch that found
 //          them.
 // Errors   what breaks a limit of crdt/codec/codec.h, or is more than kEntriesMax, is an Error.
 #pragma once
@@ -27,7 +27,7 @@ struct Named {
   bool operator==(const Named&) const = default;
 };
 
-// Of all contexts together, in memory: 2 MB. Each may be like the one before, which takes an octet.
+// Of all contexts together, in memory: 2 MB. Each may be like the one before, which takes a byte.
 inline constexpr std::size_t kEntriesMax = 131'072;
 [[nodiscard]] std::size_t entries_of(const Named& named);
 

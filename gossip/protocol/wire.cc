@@ -16,7 +16,7 @@ using crdt::BytesView;
 using crdt::Error;
 using crdt::Result;
 
-// The first octet of a message.
+// The first byte of a message.
 enum Kind : std::uint8_t {
   kPlain,
   kPacked,
@@ -34,7 +34,7 @@ using Decoded = Result<std::optional<Message>>;
 Bytes removal_body(const Removal& removal) {
   const char step = static_cast<char>(removal.step);
   return crdt::ByteWriter()
-      .octets({&step, 1})
+      .bytes({&step, 1})
       .varint(removal.attempt)
       .short_run(removal.entry)
       .take();
@@ -42,7 +42,7 @@ Bytes removal_body(const Removal& removal) {
 
 Decoded decode_removal(BytesView body) {
   crdt::ByteReader in(body);
-  const auto step = static_cast<Removal::Step>(in.octet());
+  const auto step = static_cast<Removal::Step>(in.byte());
   const std::uint64_t attempt = in.varint();
   const BytesView entry = in.short_run();
   if (in.bad() || attempt > UINT32_MAX) return Error("malformed removal message");
@@ -87,7 +87,7 @@ Decoded decode(std::uint8_t kind, BytesView body, crdt::HeardNames& names) {
 
 Bytes framed(Kind kind, BytesView body) {
   const char first = static_cast<char>(kind);
-  return crdt::ByteWriter().octets({&first, 1}).varint(body.size()).octets(body).take();
+  return crdt::ByteWriter().bytes({&first, 1}).varint(body.size()).bytes(body).take();
 }
 
 Bytes encode_whole(const Push& push) {
@@ -128,8 +128,8 @@ Result<Frame> read_frame(BytesView frame, crdt::HeardNames& names) {
   crdt::ByteReader in(frame);
   for (std::size_t count = 0; !in.at_end(); ++count) {
     if (count == kMessagesMax) return Error("a frame has too many messages");
-    const std::uint8_t kind = in.octet();
-    const BytesView body = in.octets(in.varint());
+    const std::uint8_t kind = in.byte();
+    const BytesView body = in.bytes(in.varint());
     if (in.bad()) return Error("a frame is truncated");
     Decoded message = decode(kind, body, names);
     if (!message) return message.error();

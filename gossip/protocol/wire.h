@@ -1,6 +1,6 @@
 // Wire: messages to bytes and back.
 //
-// Shape    a frame is any number of messages, each a kind (one octet), a length (varint) and a
+// Shape    a frame is any number of messages, each a kind (one byte), a length (varint) and a
 //          body. What is said about every change has a form of its own
 //          (gossip/protocol/change_wire.h); all else is Cap'n Proto, packed where it is short: most
 //          of it is zeros.
@@ -26,7 +26,7 @@ inline constexpr std::size_t kNameBytesMax = 64;         // A peer's name.
 inline constexpr std::size_t kFragmentPartMax = 65'536;  // So that fragments share a link fairly.
 
 // Longer messages are documents and records, which packing would cost more than it saves. It also
-// bounds what a few octets can unpack to.
+// bounds what a few bytes can unpack to.
 inline constexpr std::size_t kPackedBytesMax = 4'096;
 
 // One message, with the definitions of all names it refers to: for a link that was told none.

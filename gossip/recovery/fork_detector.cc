@@ -16,7 +16,7 @@ constexpr std::size_t kWaitingRequestsMax = 2 * LogSender::kOffersMax;
 
 // The answer contains the request's version vector, so that must fit in a document.
 bool has_oversized_vector(const Want& want) {
-  constexpr std::size_t kEntriesMax = crdt::Document::kOctetsMax / crdt::Document::kEntryOctets;
+  constexpr std::size_t kEntriesMax = crdt::Document::kBytesMax / crdt::Document::kEntryBytes;
   return std::ranges::any_of(want.documents, [](const DocumentContext& document) {
     return document.context.entries().size() > kEntriesMax;
   });

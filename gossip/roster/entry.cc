@@ -35,7 +35,7 @@ std::string read_text(ByteReader& in, std::size_t bytes_max) {
 }
 
 char read_letter(ByteReader& in) {
-  const char letter = static_cast<char>(in.octet());
+  const char letter = static_cast<char>(in.byte());
   if (letter < 'a' || letter > 'z') in.fail();
   return letter;
 }
@@ -47,7 +47,7 @@ Member read_member(ByteReader& in) {
   member.name = read_text(in, kMemberNameBytesMax);
   member.address = read_text(in, kMemberAddressBytesMax);
   member.letter = read_letter(in);
-  const std::uint8_t state = in.octet();
+  const std::uint8_t state = in.byte();
   if (state > static_cast<std::uint8_t>(RosterState::kRemoved)) in.fail();
   member.state = static_cast<RosterState>(state);
   member.version = in.varint();
@@ -70,47 +70,47 @@ Bytes permit_body(const std::string& cluster, const Permit& permit) {
   ByteWriter out;
   out.short_run(cluster);
   const auto seconds = std::chrono::floor<std::chrono::seconds>(permit.expires.time_since_epoch());
-  out.octets(view_of(permit.id)).varint(static_cast<std::uint64_t>(seconds.count()));
-  out.octet(static_cast<std::uint8_t>(permit.letter));
-  out.octets(view_of(permit.token_key.bytes)).octets(view_of(permit.operator_key.bytes));
+  out.bytes(view_of(permit.id)).varint(static_cast<std::uint64_t>(seconds.count()));
+  out.byte(static_cast<std::uint8_t>(permit.letter));
+  out.bytes(view_of(permit.token_key.bytes)).bytes(view_of(permit.operator_key.bytes));
   return out.take();
 }
 
 Bytes member_body(const std::string& cluster, const Member& member) {
   ByteWriter out;
   out.short_run(cluster);
-  return out.octets(encode(member)).take();
+  return out.bytes(encode(member)).take();
 }
 
 Bytes joining_node_body(const std::string& cluster, const Member& member, const Permit& permit) {
   ByteWriter out;
-  return out.octets(member_body(cluster, member)).octets(encode(permit)).take();
+  return out.bytes(member_body(cluster, member)).bytes(encode(permit)).take();
 }
 
 Bytes sponsor_body(const std::string& cluster, const Member& member, const Permit& permit,
                    const JoinerProof& joiner) {
   ByteWriter out;
-  return out.octets(joining_node_body(cluster, member, permit)).octets(encode(joiner)).take();
+  return out.bytes(joining_node_body(cluster, member, permit)).bytes(encode(joiner)).take();
 }
 
 void write_proof(ByteWriter& out, const OperatorProof& proof) {
-  out.octet(kByOperator);
-  out.octets(view_of(proof.key.bytes)).octets(view_of(proof.signature.bytes));
+  out.byte(kByOperator);
+  out.bytes(view_of(proof.key.bytes)).bytes(view_of(proof.signature.bytes));
 }
 
 void write_proof(ByteWriter& out, const TokenProof& proof) {
-  out.octet(kByToken);
-  out.octets(encode(proof.permit)).octets(encode(proof.joiner));
-  out.octets(view_of(proof.sponsor.bytes)).octets(view_of(proof.countersignature.bytes));
+  out.byte(kByToken);
+  out.bytes(encode(proof.permit)).bytes(encode(proof.joiner));
+  out.bytes(view_of(proof.sponsor.bytes)).bytes(view_of(proof.countersignature.bytes));
 }
 
 void write_proof(ByteWriter& out, const SelfProof& proof) {
-  out.octet(kBySelf);
-  out.octets(view_of(proof.signature.bytes));
+  out.byte(kBySelf);
+  out.bytes(view_of(proof.signature.bytes));
 }
 
 void read_proof(ByteReader& in, RosterEntry& entry) {
-  const std::uint8_t kind = in.octet();
+  const std::uint8_t kind = in.byte();
   if (kind == kByOperator) {
     OperatorProof proof;
     in.fill(proof.key.bytes);
@@ -234,25 +234,25 @@ RosterEntry countersign(const std::string& cluster, const Member& member, const 
 
 Bytes encode(const Member& member) {
   ByteWriter out;
-  out.octets(view_of(member.node_key.bytes)).octets(view_of(member.signing_key.bytes));
+  out.bytes(view_of(member.node_key.bytes)).bytes(view_of(member.signing_key.bytes));
   out.short_run(member.name);
   out.short_run(member.address);
-  out.octet(static_cast<std::uint8_t>(member.letter));
-  out.octet(static_cast<std::uint8_t>(member.state));
+  out.byte(static_cast<std::uint8_t>(member.letter));
+  out.byte(static_cast<std::uint8_t>(member.state));
   return out.varint(member.version).take();
 }
 
 Bytes encode(const Permit& permit) {
   ByteWriter out;
   const auto seconds = std::chrono::floor<std::chrono::seconds>(permit.expires.time_since_epoch());
-  out.octets(view_of(permit.id)).varint(static_cast<std::uint64_t>(seconds.count()));
-  out.octet(static_cast<std::uint8_t>(permit.letter));
-  out.octets(view_of(permit.token_key.bytes)).octets(view_of(permit.operator_key.bytes));
-  return out.octets(view_of(permit.signature.bytes)).take();
+  out.bytes(view_of(permit.id)).varint(static_cast<std::uint64_t>(seconds.count()));
+  out.byte(static_cast<std::uint8_t>(permit.letter));
+  out.bytes(view_of(permit.token_key.bytes)).bytes(view_of(permit.operator_key.bytes));
+  return out.bytes(view_of(permit.signature.bytes)).take();
 }
 
 Bytes encode(const JoinerProof& joiner) {
-  return ByteWriter().octets(view_of(joiner.token.bytes)).octets(view_of(joiner.node.bytes)).take();
+  return ByteWriter().bytes(view_of(joiner.token.bytes)).bytes(view_of(joiner.node.bytes)).take();
 }
 
 Result<Member> decode_member(BytesView bytes) {
@@ -271,7 +271,7 @@ Result<Permit> decode_permit(BytesView bytes) {
 
 crdt::Record to_record(const std::string& cluster, const RosterEntry& entry) {
   ByteWriter out;
-  out.octets(member_body(cluster, entry.member));
+  out.bytes(member_body(cluster, entry.member));
   std::visit([&](const auto& proof) { write_proof(out, proof); }, entry.proof);
   Bytes value = out.take();
   CHECK(value.size() <= kEntryBytesMax);

@@ -2,7 +2,7 @@
 // lets it link. A node may join on one side of a split and lose its sponsor before the other side
 // knows of it; then nobody else is left to tell.
 //
-// Shape    the dialler's software, for people; where the cluster has a roster, a zero octet and the
+// Shape    the dialler's software, for people; where the cluster has a roster, a zero byte and the
 //          records that let the dialler in: its own, its sponsor's, and so on to an operator's.
 // Size     kHandshakePayloadBytesMax. Of a longer line of sponsors the last ones are left out, and
 //          then only who knows them can be told.

@@ -16,12 +16,12 @@ using crdt::Result;
 
 constexpr std::string_view kWithdrawalPurpose = "muster withdrawal 1";
 
-// Behind the id in a record's key, and the value's first octet.
+// Behind the id in a record's key, and the value's first byte.
 constexpr char kPermitMark = 'p';
 constexpr char kWithdrawalMark = 'w';
 
 Bytes withdrawal_body(const std::string& cluster, const TokenId& id) {
-  return ByteWriter().short_run(cluster).octets(view_of(id)).take();
+  return ByteWriter().short_run(cluster).bytes(view_of(id)).take();
 }
 
 bool withdrawal_verifies(const std::string& cluster, const Withdrawal& withdrawal) {
@@ -35,14 +35,14 @@ Bytes key_of(const TokenId& id, char mark) {
 
 Bytes value_of(const std::string& cluster, const Permit& permit) {
   ByteWriter out;
-  out.octet(kPermitMark).short_run(cluster).octets(encode(permit));
+  out.byte(kPermitMark).short_run(cluster).bytes(encode(permit));
   return out.take();
 }
 
 Bytes value_of(const std::string& cluster, const Withdrawal& withdrawal) {
   ByteWriter out;
-  out.octet(kWithdrawalMark).short_run(cluster).octets(view_of(withdrawal.id));
-  out.octets(view_of(withdrawal.operator_key.bytes)).octets(view_of(withdrawal.signature.bytes));
+  out.byte(kWithdrawalMark).short_run(cluster).bytes(view_of(withdrawal.id));
+  out.bytes(view_of(withdrawal.operator_key.bytes)).bytes(view_of(withdrawal.signature.bytes));
   return out.take();
 }
 
@@ -54,11 +54,11 @@ struct Read {
 Result<Read> read_value(BytesView value) {
   const Error malformed("the record is not an invitation");
   ByteReader in(value);
-  const char mark = static_cast<char>(in.octet());
+  const char mark = static_cast<char>(in.byte());
   Read read{std::string(in.short_run(kClusterNameBytesMax)), {}};
   if (in.bad()) return malformed;
   if (mark == kPermitMark) {
-    const auto permit = decode_permit(in.octets(in.left()));
+    const auto permit = decode_permit(in.bytes(in.left()));
     if (!permit) return permit.error();
     read.invitation = *permit;
     return read;

@@ -4,7 +4,7 @@
 // Shape    immutable records (crdt/document/record.h) of kInvitationKind, named by the token's id:
 //            'p'  its Permit, as an operator signed it
 //            'w'  its Withdrawal: it lets nobody in any more
-// Size     some 250 octets each. They stay: tokens are few.
+// Size     some 250 bytes each. They stay: tokens are few.
 // Laws     an invitation comes back from its record: tests/gossip/roster/invitation_test.cc.
 // Errors   a record of another shape, cluster or signature is refused with a sentence.
 #pragma once

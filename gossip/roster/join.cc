@@ -95,7 +95,7 @@ Bytes encode(const JoinRequest& request) {
   ByteWriter out;
   out.short_run(encode(request.permit));
   out.short_run(encode(request.member));
-  return out.octets(encode(request.joiner)).take();
+  return out.bytes(encode(request.joiner)).take();
 }
 
 Result<JoinRequest> decode_join_request(BytesView bytes) {
@@ -118,8 +118,8 @@ Bytes encode(const JoinAnswer& answer) {
     out.short_run(entry.value);
   }
   out.varint(answer.operators.size());
-  for (const VerifyKey& key : answer.operators) out.octets(view_of(key.bytes));
-  out.octets(view_of(answer.cluster_secret.bytes));
+  for (const VerifyKey& key : answer.operators) out.bytes(view_of(key.bytes));
+  out.bytes(view_of(answer.cluster_secret.bytes));
   out.short_run(answer.secrets);
   return out.take();
 }

@@ -33,9 +33,9 @@ inline constexpr std::size_t kJoinSecretsBytesMax = 64 << 10;
 // What the joiner says before the handshake, its length included.
 inline constexpr std::size_t kJoinHailBytes = 2 + 1 + sizeof(TokenId);
 [[nodiscard]] crdt::Bytes join_hail(const TokenId& id);
-// Whether a stream that begins with these two octets is a joiner's.
+// Whether a stream that begins with these two bytes is a joiner's.
 [[nodiscard]] bool begins_hail(crdt::BytesView first_two);
-// REQUIRES kJoinHailBytes octets.
+// REQUIRES kJoinHailBytes bytes.
 [[nodiscard]] crdt::Result<TokenId> read_hail(crdt::BytesView hail);
 
 struct JoinRequest {

@@ -27,12 +27,12 @@ constexpr std::size_t kChecksumBytes = 8;
 
 std::string to_base64(BytesView bytes) {
   std::string text(sodium_base64_encoded_len(bytes.size(), kBase64), '\0');
-  sodium_bin2base64(text.data(), text.size(), crdt::octets(bytes), bytes.size(), kBase64);
+  sodium_bin2base64(text.data(), text.size(), crdt::unsigned_data(bytes), bytes.size(), kBase64);
   text.pop_back();  // The end that C wants.
   return text;
 }
 
-// Empty where it is not base64. Encoded again it must be the same text: libsodium also takes octets
+// Empty where it is not base64. Encoded again it must be the same text: libsodium also takes bytes
 // from 0x80 up, each for some letter.
 Bytes from_base64(std::string_view text) {
   Bytes bytes(text.size(), '\0');
@@ -73,7 +73,7 @@ Result<Token> read_token(BytesView body) {
 
 OperatorsHash hash_of(const std::set<VerifyKey>& operators) {
   ByteWriter keys;
-  for (const VerifyKey& key : operators) keys.octets(view_of(key.bytes));
+  for (const VerifyKey& key : operators) keys.bytes(view_of(key.bytes));
   const Hash hash = blake2b({"muster operators 1", keys.take()});
   OperatorsHash out;
   std::copy_n(hash.begin(), out.size(), out.begin());
@@ -89,12 +89,12 @@ std::string exposed_text(const Token& token) {
   ByteWriter out;
   const Bytes permit = encode(token.permit);
   out.short_run(permit).short_run(token.cluster);
-  out.octets(view_of(token.operators))
-      .octets(view_of(token.seed.bytes))
-      .octets(view_of(token.pre_shared_key.bytes));
+  out.bytes(view_of(token.operators))
+      .bytes(view_of(token.seed.bytes))
+      .bytes(view_of(token.pre_shared_key.bytes));
   out.varint(token.sponsors.size());
   for (const Sponsor& sponsor : token.sponsors) {
-    out.short_run(sponsor.address).octets(view_of(sponsor.key.bytes));
+    out.short_run(sponsor.address).bytes(view_of(sponsor.key.bytes));
   }
   Bytes body = out.take();
   body += crdt::big_endian(crdt::hash64(body));

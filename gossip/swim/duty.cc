@@ -11,7 +11,7 @@ namespace {
 
 // Among equal hashes, the greater id wins.
 std::pair<std::uint64_t, MemberId> rendezvous_weight(std::string_view key, MemberId member) {
-  return {crdt::hash64(crdt::ByteWriter().number(member.value).octets(key).take()), member};
+  return {crdt::hash64(crdt::ByteWriter().number(member.value).bytes(key).take()), member};
 }
 
 }  // namespace

@@ -53,7 +53,7 @@ struct MembershipOutput {
 class Membership {
  public:
   // 5 s from a crash to everybody's knowing of it leave two periods until somebody probes, one of
-  // waiting, and the shortest suspicion, with room. At 0.8 s a node sends some 300 octets a second.
+  // waiting, and the shortest suspicion, with room. At 0.8 s a node sends some 300 bytes a second.
   static constexpr std::chrono::milliseconds kPeriod{800};
 
   // Two periods, and room to say so: a process that stood still for two seconds, the longest pause
@@ -64,7 +64,7 @@ class Membership {
   static constexpr std::size_t kProxies = 3;     // SWIM's and Lifeguard's k.
   static constexpr std::size_t kRelaysMax = 64;  // Proxies are drawn at random: a few are usual.
   static constexpr int kHealthMax = 7;           // Lifeguard's; then all takes eight times as long.
-  static constexpr std::size_t kNewsMax = 32;    // Some 500 octets: a probe stays one packet.
+  static constexpr std::size_t kNewsMax = 32;    // Some 500 bytes: a probe stays one packet.
 
   // Rounds of news: five in the time that a member has to refute reach a thousand members.
   static constexpr std::chrono::milliseconds kRoundEvery{200};

@@ -9,7 +9,7 @@ namespace {
 
 using crdt::Instant;
 
-// Every octet of the statement counts alike. As published for SplitMix64.
+// Every byte of the statement counts alike. As published for SplitMix64.
 std::uint64_t mixed(std::uint64_t value) {
   value = (value ^ (value >> 30)) * 0xBF58476D1CE4E5B9;
   value = (value ^ (value >> 27)) * 0x94D049BB133111EB;

@@ -19,7 +19,7 @@ namespace gossip {
 
 class AnswerQueue {
  public:
-  // An Offer may name kListMax documents and records: keys and contexts of some 200 octets each,
+  // An Offer may name kListMax documents and records: keys and contexts of some 200 bytes each,
   // where most are of a tenth and most offers name a few dozen.
   static constexpr std::size_t kWantedBytesMax = 8 << 20;
 

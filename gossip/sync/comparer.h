@@ -19,7 +19,7 @@
 //          kBusy: another comparison is on its way there, or its digest is not counted yet. kAll:
 //          the stores differ too much to name it; each side offers its log from the beginning.
 // Units    a round is the beginner's; what belongs to an earlier one is ignored.
-// Size     32 octets for each item of the parts that are compared: kItemsMax of them, or one part
+// Size     32 bytes for each item of the parts that are compared: kItemsMax of them, or one part
 //          of 32 where that holds more. kDifferMax differences a side.
 // Errors   a peer that breaks a rule: take() returns a sentence.
 #pragma once

@@ -99,7 +99,7 @@ void Survey::collect(Instant now, crdt::Repository& repository, std::size_t coun
     source_.emplace(hashes_);
     const Bytes symbols = crdt::encode(source_->next(kSymbolsFirst), form());
     return say(terms_.bare ? Step::kBarePart : Step::kPart,
-               crdt::ByteWriter().short_run(part_end_).octets(symbols).take());
+               crdt::ByteWriter().short_run(part_end_).bytes(symbols).take());
   }
   if (!read && hashes_.size() > 2 * terms_.part_max + Compare::kDifferMax) return give_up();
   if (!read) return;
@@ -196,7 +196,7 @@ Survey::Verdict Survey::hear_part(crdt::Repository& repository, const Compare& p
   part_known_ = true;
   terms_.bare = part.step == Step::kBarePart;
   phase_ = Phase::kCollecting;
-  return hear_symbols(repository, in.octets(in.left()));
+  return hear_symbols(repository, in.bytes(in.left()));
 }
 
 Survey::Verdict Survey::hear_names(const Compare& compare) {

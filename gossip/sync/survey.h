@@ -48,7 +48,7 @@ class Survey {
   static constexpr std::size_t kSymbolsMax = 9'216;
   static constexpr std::size_t kSymbolsFirst = 32;
   // As often as they are too few there are twice as many, up to here; each answer costs some fifty
-  // octets. Then a sixteenth more, and in the end an eighth.
+  // bytes. Then a sixteenth more, and in the end an eighth.
   static constexpr std::size_t kSymbolsDoubled = 256;
   // Of one side's names, so that no message nears the frame's limit.
   static constexpr std::size_t kNamedBytesMax = 512 << 10;

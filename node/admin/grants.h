@@ -15,7 +15,7 @@
 //                                  revoked, or void: granted by somebody who had been revoked
 //            POST /admins/grant    {name, role, hash}; whoever asks draws the token
 //            POST /admins/revoke   {name}; the answer names whom it "gave" a token that still opens
-// Size     kGrantsMax names, some 250 octets each, for ever.
+// Size     kGrantsMax names, some 250 bytes each, for ever.
 // Laws     nothing revoked opens anything where the revocation is known, whatever else is:
 //          tests/node/admin/grants_test.cc.
 #pragma once

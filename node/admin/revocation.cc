@@ -12,7 +12,7 @@ namespace node {
 
 // A record of a revocation holds the context of a document, and peers take it however many writers
 // a member invents: each is two varints.
-static_assert(crdt::Document::kOctetsMax / crdt::Document::kEntryOctets * 20 <
+static_assert(crdt::Document::kBytesMax / crdt::Document::kEntryBytes * 20 <
               crdt::kRecordValueBytesMax);
 
 crdt::Record revocation(std::string_view name, const crdt::VersionVector& known) {

@@ -17,7 +17,7 @@ ExportSeal::ExportSeal() { crypto_generichash_init(&state_, nullptr, 0, crypto_g
 
 std::string ExportSeal::sum_with(std::string_view front) {
   for (const std::string_view part : {front, std::string_view("\n")}) {
-    crypto_generichash_update(&state_, crdt::octets(part), part.size());
+    crypto_generichash_update(&state_, crdt::unsigned_data(part), part.size());
   }
   crypto_generichash_state ended = state_;
   std::string digest(crypto_generichash_BYTES, '\0');

@@ -55,7 +55,7 @@ crdt::Bytes checksum_of(const crypto_generichash_state& running) {
 }
 
 void absorb(crypto_generichash_state& state, crdt::BytesView bytes) {
-  crypto_generichash_update(&state, crdt::octets(bytes), bytes.size());
+  crypto_generichash_update(&state, crdt::unsigned_data(bytes), bytes.size());
 }
 
 class Reader {
@@ -115,8 +115,8 @@ class Reader {
     crdt::Bytes key;
     while (in.left() > 0) {
       const std::uint64_t shared = in.varint();
-      const crdt::BytesView rest = in.octets(in.varint());
-      const crdt::BytesView value = in.octets(in.varint());
+      const crdt::BytesView rest = in.bytes(in.varint());
+      const crdt::BytesView value = in.bytes(in.varint());
       if (in.bad() || shared > key.size() || shared + rest.size() > kStoreKeyBytesMax) {
         return crdt::Error("is corrupt: a row is invalid");
       }
@@ -136,7 +136,7 @@ class Reader {
     crdt::ByteReader in(bytes_);
     const std::uint64_t rows = in.number();
     summary_.checksum = checksum_of(hash_);
-    const bool same = in.octets(kChecksumBytes) == summary_.checksum && in.at_end();
+    const bool same = in.bytes(kChecksumBytes) == summary_.checksum && in.at_end();
     if (!same || !headed_ || rows != summary_.rows) {
       return crdt::Error("is corrupt: its checksum is wrong");
     }
@@ -172,8 +172,8 @@ crdt::Result<void> BackupWriter::begin(const BackupHeader& header) {
 crdt::Result<void> BackupWriter::add(crdt::BytesView key, crdt::BytesView value) {
   const auto common = std::mismatch(key.begin(), key.end(), last_key_.begin(), last_key_.end());
   const auto shared = static_cast<std::size_t>(common.first - key.begin());
-  block_.varint(shared).varint(key.size() - shared).octets(key.substr(shared));
-  block_.varint(value.size()).octets(value);
+  block_.varint(shared).varint(key.size() - shared).bytes(key.substr(shared));
+  block_.varint(value.size()).bytes(value);
   last_key_ = key;
   ++rows_;
   return block_.size() < kBlockBytes ? crdt::Result<void>() : flush_block();

@@ -1,11 +1,11 @@
 // BackupFile: the rows of one store in one file, compact and sealed as a whole.
 //
-// Shape    "muster backup 1\n", then frames: kind, length (8 octets big-endian), payload. One 'h'
+// Shape    "muster backup 1\n", then frames: kind, length (8 bytes big-endian), payload. One 'h'
 //          (JSON: what this is), then 'b' blocks of rows in the order of their keys, each key as
 //          what it does not share with the one before in its block; one 'e' with the counts and
-//          BLAKE2b-256 of every octet before it. Nothing follows.
+//          BLAKE2b-256 of every byte before it. Nothing follows.
 // Size     a block is about kBlockBytes; a reader holds one at a time, and refuses longer ones.
-// Laws     whoever read to the end has seen every octet that was written, or an Error.
+// Laws     whoever read to the end has seen every byte that was written, or an Error.
 // Errors   one sentence.
 #pragma once
 

@@ -18,7 +18,7 @@ namespace node::bench {
 
 // What left through the loopback since it is up, headers of IP and TCP included.
 struct LoopbackCount {
-  std::uint64_t octets = 0;
+  std::uint64_t bytes = 0;
   std::uint64_t packets = 0;
 };
 

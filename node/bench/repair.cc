@@ -60,8 +60,8 @@ class Repair {
   crdt::Result<FillFigures> fill_peer(const std::filesystem::path& store);
   crdt::Result<FillFigures> fill_peers_in(const std::filesystem::path& folder);
   crdt::Result<double> first_answer();
-  crdt::Result<double> octets_sent();
-  crdt::Result<double> octets_until_equal();
+  crdt::Result<double> bytes_sent();
+  crdt::Result<double> bytes_until_equal();
   void kill_both();
   BenchStore store_of(int peer) const {
     return {cluster_->store_of(peer), BenchCluster::kCluster, cluster_->name_of(peer)};
@@ -86,7 +86,7 @@ void Repair::kill_both() {
   cluster_->kill(2);
 }
 
-crdt::Result<double> Repair::octets_sent() {
+crdt::Result<double> Repair::bytes_sent() {
   double sum = 0;
   for (int peer = 1; peer <= 2; ++peer) {
     const auto status = cluster_->status(peer);
@@ -98,12 +98,12 @@ crdt::Result<double> Repair::octets_sent() {
 
 // What both send from their start until they hold the same and fall silent. Not until each knows
 // what the other covers: that is said two seconds later, and probes would count as repair.
-crdt::Result<double> Repair::octets_until_equal() {
+crdt::Result<double> Repair::bytes_until_equal() {
   kill_both();
   if (const auto started = cluster_->start_all(); !started) return started.error();
   if (const auto equal = cluster_->await_equal(2, 1, kEqualWithin); !equal) return equal.error();
   for (double before = -1;;) {
-    const auto sent = octets_sent();
+    const auto sent = bytes_sent();
     if (!sent || *sent == before) return sent;
     before = *sent;
     std::this_thread::sleep_for(kQuiet);
@@ -114,11 +114,11 @@ crdt::Result<void> Repair::compare_empty() {
   progress_.part("two empty peers");
   if (const auto begun = begin("empty"); !begun) return begun;
   // The first time each tells the other how it stands; the second is what every start costs.
-  if (const auto first = octets_until_equal(); !first) return first.error();
+  if (const auto first = bytes_until_equal(); !first) return first.error();
   for (std::uint64_t i = 0; i < kTries; ++i) {
-    const auto octets = octets_until_equal();
-    if (!octets) return octets.error();
-    figures_.empty_octets = i == 0 ? *octets : std::min(figures_.empty_octets, *octets);
+    const auto bytes = bytes_until_equal();
+    if (!bytes) return bytes.error();
+    figures_.empty_bytes = i == 0 ? *bytes : std::min(figures_.empty_bytes, *bytes);
   }
   kill_both();
   return {};
@@ -251,7 +251,7 @@ crdt::Result<void> Repair::compare() {
   progress_.part("comparing");
   std::uint64_t comparisons = 0;
   std::uint64_t rounds = 0;  // Of changes.
-  const auto compare_once = [&](bool cursors, bool differ, double& octets,
+  const auto compare_once = [&](bool cursors, bool differ, double& bytes,
                                 double& payload) -> crdt::Result<void> {
     if (cursors) {
       if (const auto told = cluster_->await_links(kEqualWithin); !told) return told;
@@ -268,29 +268,29 @@ crdt::Result<void> Repair::compare() {
       if (!changed) return changed.error();
       payload = static_cast<double>(*changed);
     }
-    const auto sent = octets_until_equal();
+    const auto sent = bytes_until_equal();
     if (!sent) return sent.error();
-    octets = *sent;
+    bytes = *sent;
     return {};
   };
-  const auto compare = [&](bool cursors, bool differ, double& octets, double& payload) {
+  const auto compare = [&](bool cursors, bool differ, double& bytes, double& payload) {
     crdt::Result<void> done;
     for (std::uint64_t i = 0; done && i < kTries; ++i) {
       double sent = 0;
       double changes = 0;
       done = compare_once(cursors, differ, sent, changes);
-      if (i > 0 && sent - changes >= octets - payload) continue;
-      octets = sent;
+      if (i > 0 && sent - changes >= bytes - payload) continue;
+      bytes = sent;
       payload = changes;
     }
     return done;
   };
   double none = 0;
-  auto done = compare(true, false, figures_.cursor_same_octets, none);
-  if (done) done = compare(true, true, figures_.cursor_differ_octets, figures_.differing_octets);
-  if (done) done = compare(false, false, figures_.bare_same_octets, none);
+  auto done = compare(true, false, figures_.cursor_same_bytes, none);
+  if (done) done = compare(true, true, figures_.cursor_differ_bytes, figures_.differing_bytes);
+  if (done) done = compare(false, false, figures_.bare_same_bytes, none);
   if (done) {
-    done = compare(false, true, figures_.bare_differ_octets, figures_.bare_differing_octets);
+    done = compare(false, true, figures_.bare_differ_bytes, figures_.bare_differing_bytes);
   }
   kill_both();
   return done;

@@ -1,6 +1,6 @@
 // Repair at full size: a peer that restarts, one that is filled, two that compare what they hold.
 //
-// Shape    two real peers; the first one's store is filled before it starts. Octets are those that
+// Shape    two real peers; the first one's store is filled before it starts. Bytes are those that
 //          both peers have sealed and sent from a start of both until they are equal, handshakes
 //          and probes included; two empty peers in the same way stand beside them.
 // Errors   one sentence; no process is left behind.

@@ -30,11 +30,11 @@ constexpr std::chrono::milliseconds kAnchorTime{1000};
 constexpr std::chrono::seconds kLinkedWithin{60};
 constexpr std::chrono::seconds kSeenWithin{30};
 constexpr std::uint64_t kWarmUpWrites = 5;
-constexpr std::size_t kWriteOctets = 200;  // As serf's events.
+constexpr std::size_t kWriteBytes = 200;   // As serf's events.
 constexpr std::uint64_t kSerfEvents = 20;  // A second apart.
 constexpr std::chrono::milliseconds kBetweenWrites{100};
 constexpr std::uint64_t kCopiesWrites = 20;
-constexpr std::size_t kCopiesOctets = 8'192;  // Beside it, what goes with a write is little.
+constexpr std::size_t kCopiesBytes = 8'192;  // Beside it, what goes with a write is little.
 constexpr std::chrono::milliseconds kQuietAfterWrites{1'000};  // Later offers are over.
 constexpr std::chrono::milliseconds kLookAtFilesEvery{20};     // No peer notices.
 
@@ -69,8 +69,8 @@ class Run {
   crdt::Result<void> beside();
   crdt::Result<void> repair();
 
-  crdt::Result<double> write_everywhere(std::size_t octets);
-  crdt::Result<std::uint64_t> sealed_octets();
+  crdt::Result<double> write_everywhere(std::size_t bytes);
+  crdt::Result<std::uint64_t> sealed_bytes();
   void watch(const BenchCluster::OnLine& on_line);
   std::map<int, crdt::WallTime> await_line(std::set<int> from, const std::string& text);
 
@@ -128,9 +128,9 @@ std::map<int, crdt::WallTime> Run::await_line(std::set<int> from, const std::str
 }
 
 // Milliseconds from the request to the answer that all have it; less than 0 where not all do.
-crdt::Result<double> Run::write_everywhere(std::size_t octets) {
+crdt::Result<double> Run::write_everywhere(std::size_t bytes) {
   std::string value = std::to_string(++written_) + " ";
-  value.resize(octets, 'x');
+  value.resize(bytes, 'x');
   const crdt::Instant began = read_clock().steady;
   const auto answer =
       cluster_->admin(1).ask("PUT", "/config/bench?wait=all&timeout=10s", {{"value", value}});
@@ -142,7 +142,7 @@ crdt::Result<double> Run::write_everywhere(std::size_t octets) {
 crdt::Result<void> Run::write() {
   progress_.part("writes");
   for (std::uint64_t i = 0; i < kWarmUpWrites; ++i) {
-    if (const auto done = write_everywhere(kWriteOctets); !done) return done.error();
+    if (const auto done = write_everywhere(kWriteBytes); !done) return done.error();
   }
   SpreadFigures& spread = figures_.spread;
   spread.writes = options_.writes;
@@ -156,7 +156,7 @@ crdt::Result<void> Run::write() {
   for (std::uint64_t i = 0; i < options_.writes; ++i) {
     std::this_thread::sleep_for(kBetweenWrites);
     progress_.show(i, options_.writes);
-    const auto took = write_everywhere(kWriteOctets);
+    const auto took = write_everywhere(kWriteBytes);
     if (!took) return took.error();
     if (*took < 0)
       ++spread.missed;
@@ -184,7 +184,7 @@ crdt::Result<void> Run::write() {
 }
 
 // What all peers together have sent on their links.
-crdt::Result<std::uint64_t> Run::sealed_octets() {
+crdt::Result<std::uint64_t> Run::sealed_bytes() {
   std::uint64_t sum = 0;
   for (int peer = 1; peer <= cluster_->size(); ++peer) {
     const auto status = cluster_->status(peer);
@@ -197,16 +197,16 @@ crdt::Result<std::uint64_t> Run::sealed_octets() {
 crdt::Result<void> Run::copy() {
   progress_.part("copies");
   std::this_thread::sleep_for(kQuietAfterWrites);
-  const auto before = sealed_octets();
+  const auto before = sealed_bytes();
   if (!before) return before.error();
   for (std::uint64_t i = 0; i < kCopiesWrites; ++i) {
-    if (const auto done = write_everywhere(kCopiesOctets); !done) return done.error();
+    if (const auto done = write_everywhere(kCopiesBytes); !done) return done.error();
   }
   std::this_thread::sleep_for(kQuietAfterWrites);
-  const auto after = sealed_octets();
+  const auto after = sealed_bytes();
   if (!after) return after.error();
-  const double once = static_cast<double>(kCopiesWrites * kCopiesOctets * (options_.peers - 1));
-  figures_.copies = {kCopiesWrites, kCopiesOctets, static_cast<double>(*after - *before) / once};
+  const double once = static_cast<double>(kCopiesWrites * kCopiesBytes * (options_.peers - 1));
+  figures_.copies = {kCopiesWrites, kCopiesBytes, static_cast<double>(*after - *before) / once};
   return {};
 }
 
@@ -216,7 +216,7 @@ crdt::Result<void> Run::idle() {
   // Lets membership updates and the closing of spare links finish first.
   const auto ready_at = linked_at_ + std::chrono::seconds(35);
   std::this_thread::sleep_for(ready_at - read_clock().steady);
-  const auto sealed = sealed_octets();
+  const auto sealed = sealed_bytes();
   if (!sealed) return sealed.error();
   std::this_thread::sleep_for(kQuietAfterWrites);
   const auto cpu = cpu_time_of(cluster_->processes());
@@ -226,7 +226,7 @@ crdt::Result<void> Run::idle() {
   const Seconds seconds = read_clock().steady - began;
   const auto wire_after = loopback_count();
   const auto cpu_after = cpu_time_of(cluster_->processes());
-  const auto sealed_after = sealed_octets();
+  const auto sealed_after = sealed_bytes();
   if (!cpu || !cpu_after) return crdt::Error("a peer exited while idle");
   if (!sealed_after) return sealed_after.error();
   const double nodes = static_cast<double>(options_.peers);
@@ -235,10 +235,10 @@ crdt::Result<void> Run::idle() {
   };
   IdleFigures& idle = figures_.idle.emplace();
   idle.seconds = seconds.count();
-  idle.sealed_octets_per_second = static_cast<double>(*sealed_after - *sealed) / nodes /
-                                  (seconds + Seconds(kQuietAfterWrites)).count();
+  idle.sealed_bytes_per_second = static_cast<double>(*sealed_after - *sealed) / nodes /
+                                 (seconds + Seconds(kQuietAfterWrites)).count();
   if (wire && wire_after && figures_.shared_network.empty()) {
-    idle.wire_octets_per_second = a_node(wire->octets, wire_after->octets);
+    idle.wire_bytes_per_second = a_node(wire->bytes, wire_after->bytes);
     idle.packets_per_second = a_node(wire->packets, wire_after->packets);
   }
   idle.cpu_percent = 100 * Seconds(*cpu_after - *cpu).count() / seconds.count() / nodes;

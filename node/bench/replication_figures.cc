@@ -8,13 +8,13 @@ namespace node::bench {
 namespace {
 
 constexpr double kCrashSecondsMax = 5;
-constexpr double kIdleOctetsMax = 400;
+constexpr double kIdleBytesMax = 400;
 constexpr double kCopiesMax = 1.1;
 constexpr double kRevokeSecondsMax = 1;
 constexpr double kRestartSecondsMax = 0.3;
 constexpr double kFillSecondsMax = 10;
 constexpr double kLiveFactorMax = 2;
-// Octets of anti-entropy above what two empty peers say to each other.
+// Bytes of anti-entropy above what two empty peers say to each other.
 constexpr double kCursorSameMax = 24;
 constexpr double kBareSameMax = 64;
 constexpr double kBareDigestMax = 6'144;  // And above the changes themselves.
@@ -35,9 +35,9 @@ OrderedJson object(const CrashFigures& crash) {
 
 OrderedJson object(const IdleFigures& idle) {
   return {{"seconds", rounded(idle.seconds)},
-          {"wire_octets_per_second", rounded(idle.wire_octets_per_second)},
+          {"wire_octets_per_second", rounded(idle.wire_bytes_per_second)},
           {"packets_per_second", rounded(idle.packets_per_second)},
-          {"sealed_octets_per_second", rounded(idle.sealed_octets_per_second)},
+          {"sealed_octets_per_second", rounded(idle.sealed_bytes_per_second)},
           {"cpu_percent", rounded(idle.cpu_percent)}};
 }
 
@@ -63,13 +63,13 @@ OrderedJson object(const RepairFigures& repair) {
           {"limit_live_p99_factor", kLiveFactorMax},
           {"rss_anon_mib", rounded(repair.rss_anon_mib)},
           {"rss_anon_filled_mib", rounded(repair.rss_anon_filled_mib)},
-          {"empty_octets", repair.empty_octets},
-          {"cursor_same_octets", repair.cursor_same_octets},
-          {"cursor_differ_octets", repair.cursor_differ_octets},
-          {"bare_same_octets", repair.bare_same_octets},
-          {"bare_differ_octets", repair.bare_differ_octets},
-          {"differing_octets", repair.differing_octets},
-          {"bare_differing_octets", repair.bare_differing_octets},
+          {"empty_octets", repair.empty_bytes},
+          {"cursor_same_octets", repair.cursor_same_bytes},
+          {"cursor_differ_octets", repair.cursor_differ_bytes},
+          {"bare_same_octets", repair.bare_same_bytes},
+          {"bare_differ_octets", repair.bare_differ_bytes},
+          {"differing_octets", repair.differing_bytes},
+          {"bare_differing_octets", repair.bare_differing_bytes},
           {"limit_cursor_same_octets", kCursorSameMax},
           {"limit_bare_same_octets", kBareSameMax},
           {"limit_bare_digest_octets", kBareDigestMax}};
@@ -116,14 +116,14 @@ void add_crash(Table& table, const ReplicationFigures& figures) {
 }
 
 void add_idle(Table& table, const IdleFigures& idle) {
-  if (idle.wire_octets_per_second) {
-    table.row("idle, on the wire", format("%.0f B/s", *idle.wire_octets_per_second),
-              held(*idle.wire_octets_per_second, kIdleOctetsMax, "%.0f") +
+  if (idle.wire_bytes_per_second) {
+    table.row("idle, on the wire", format("%.0f B/s", *idle.wire_bytes_per_second),
+              held(*idle.wire_bytes_per_second, kIdleBytesMax, "%.0f") +
                   format("; a node, TCP and IP headers included, %.1f packets/s",
                          idle.packets_per_second.value_or(0)));
   }
-  if (idle.sealed_octets_per_second) {
-    table.row("idle, sealed", format("%.0f B/s", *idle.sealed_octets_per_second),
+  if (idle.sealed_bytes_per_second) {
+    table.row("idle, sealed", format("%.0f B/s", *idle.sealed_bytes_per_second),
               "a node; what its link_bytes_sent counts");
   }
   table.row("idle, CPU", format("%.2f %%", idle.cpu_percent), "of one core, a node");
@@ -151,33 +151,33 @@ void add_serf(Table& table, const SerfFigures& serf, const ReplicationFigures& f
               serf.crash->unseen > 0 ? std::to_string(serf.crash->unseen) + " did not see it"
                                      : format("first %.1f s", serf.crash->first_s));
   }
-  if (serf.idle && serf.idle->wire_octets_per_second) {
-    table.row("idle, on the wire", format("%.0f B/s", *serf.idle->wire_octets_per_second),
+  if (serf.idle && serf.idle->wire_bytes_per_second) {
+    table.row("idle, on the wire", format("%.0f B/s", *serf.idle->wire_bytes_per_second),
               format("a node, UDP and IP headers included, %.1f packets/s",
                      serf.idle->packets_per_second.value_or(0)));
   }
 }
 
-void add_octets(Table& table, const RepairFigures& repair) {
-  const double empty = repair.empty_octets;
-  const auto row = [&](const char* name, double octets, double limit) {
-    table.row(name, format("%.0f B", octets - empty), held(octets - empty, limit, "%.0f"));
+void add_bytes(Table& table, const RepairFigures& repair) {
+  const double empty = repair.empty_bytes;
+  const auto row = [&](const char* name, double bytes, double limit) {
+    table.row(name, format("%.0f B", bytes - empty), held(bytes - empty, limit, "%.0f"));
   };
   // What the changes do not take, nor two that are in sync.
-  const auto digest = [&](const char* name, double octets, double changes, double same,
+  const auto digest = [&](const char* name, double bytes, double changes, double same,
                           double limit) {
-    const double above = octets - changes - same;
-    table.row(name, format("%.0f B", octets - empty),
+    const double above = bytes - changes - same;
+    table.row(name, format("%.0f B", bytes - empty),
               format("%.0f above the changes, ", above) + held(above, limit, "%.0f"));
   };
   table.row("two empty peers, both ways", format("%.0f B", empty),
             "handshake, first words, probes: taken off below");
-  row("in sync, with a cursor", repair.cursor_same_octets, kCursorSameMax);
-  digest("100 differ, with a cursor", repair.cursor_differ_octets, repair.differing_octets,
-         repair.cursor_same_octets, 0);
-  row("in sync, without", repair.bare_same_octets, kBareSameMax);
-  digest("100 differ, without", repair.bare_differ_octets, repair.bare_differing_octets,
-         repair.bare_same_octets, kBareDigestMax);
+  row("in sync, with a cursor", repair.cursor_same_bytes, kCursorSameMax);
+  digest("100 differ, with a cursor", repair.cursor_differ_bytes, repair.differing_bytes,
+         repair.cursor_same_bytes, 0);
+  row("in sync, without", repair.bare_same_bytes, kBareSameMax);
+  digest("100 differ, without", repair.bare_differ_bytes, repair.bare_differing_bytes,
+         repair.bare_same_bytes, kBareDigestMax);
 }
 
 void add_fill(Table& table, const char* label, const FillFigures& fill,
@@ -208,7 +208,7 @@ void add_repair(Table& table, const RepairFigures& repair) {
             held(repair.rss_anon_mib, kRssMibMax, "%.0f"));
   table.row("  of the filled peer", format("%.1f MiB", repair.rss_anon_filled_mib),
             held(repair.rss_anon_filled_mib, kRssMibMax, "%.0f"));
-  add_octets(table, repair);
+  add_bytes(table, repair);
 }
 
 }  // namespace
@@ -236,9 +236,9 @@ std::string to_json(const ReplicationFigures& figures) {
   out["crash"]["limit_s"] = kCrashSecondsMax;
   out["false_deaths"] = figures.false_deaths;
   out["idle"] = figures.idle ? object(*figures.idle) : OrderedJson(nullptr);
-  if (figures.idle) out["idle"]["limit_octets_per_second"] = kIdleOctetsMax;
+  if (figures.idle) out["idle"]["limit_octets_per_second"] = kIdleBytesMax;
   out["copies"] = {{"writes", figures.copies.writes},
-                   {"value_octets", figures.copies.value_octets},
+                   {"value_octets", figures.copies.value_bytes},
                    {"per_node_and_update", rounded(figures.copies.copies)},
                    {"limit", kCopiesMax}};
   out["revoke"] = {{"closed_everywhere_s", rounded(figures.revoke.all_s)},
@@ -262,7 +262,7 @@ std::string to_table(const ReplicationFigures& figures) {
   table.row("copies, a node and update", format("%.3f", figures.copies.copies),
             held(figures.copies.copies, kCopiesMax, "%.1f") + "; encrypted bytes of " +
                 std::to_string(figures.copies.writes) + " writes of " +
-                std::to_string(figures.copies.value_octets) + " bytes, all overhead included");
+                std::to_string(figures.copies.value_bytes) + " bytes, all overhead included");
   table.row("revoked peer cut off by all", format("%.3f s", figures.revoke.all_s),
             figures.revoke.open > 0
                 ? std::to_string(figures.revoke.open) + " PEERS STILL HELD A LINK"

@@ -1,7 +1,7 @@
 // The figures of `muster bench replication`, the limits they are held against, and their two forms.
 //
 // Shape    what was not measured is absent: null in JSON, a row that says so in the table.
-// Units    as the names say. Octets "on the wire" have the headers of TCP and IP with them, sealed
+// Units    as the names say. Bytes "on the wire" have the headers of TCP and IP with them, sealed
 //          ones have not.
 #pragma once
 
@@ -29,16 +29,16 @@ struct CrashFigures {
 
 struct IdleFigures {
   double seconds = 0;
-  std::optional<double> wire_octets_per_second;  // A node.
+  std::optional<double> wire_bytes_per_second;  // A node.
   std::optional<double> packets_per_second;
-  std::optional<double> sealed_octets_per_second;
+  std::optional<double> sealed_bytes_per_second;
   double cpu_percent = 0;  // Of one core, a node.
 };
 
 struct CopiesFigures {
   std::uint64_t writes = 0;
-  std::uint64_t value_octets = 0;
-  double copies = 0;  // Sealed octets that left all nodes, in values for each other node and write.
+  std::uint64_t value_bytes = 0;
+  double copies = 0;  // Sealed bytes that left all nodes, in values for each other node and write.
 };
 
 struct RevokeFigures {
@@ -73,14 +73,14 @@ struct RepairFigures {
   double rss_anon_mib = 0;
   double rss_anon_filled_mib = 0;  // Of the peer that was filled.
   // From the start of two peers until they are equal, both ways.
-  double empty_octets = 0;
-  double cursor_same_octets = 0;
-  double cursor_differ_octets = 0;
-  double bare_same_octets = 0;  // Without a cursor.
-  double bare_differ_octets = 0;
+  double empty_bytes = 0;
+  double cursor_same_bytes = 0;
+  double cursor_differ_bytes = 0;
+  double bare_same_bytes = 0;  // Without a cursor.
+  double bare_differ_bytes = 0;
   // Of the fragments that 100 changed channels need at the least; more the second time.
-  double differing_octets = 0;
-  double bare_differing_octets = 0;
+  double differing_bytes = 0;
+  double bare_differing_bytes = 0;
 };
 
 struct ReplicationFigures {

@@ -28,7 +28,7 @@ constexpr std::chrono::seconds kEventWithin{60};
 constexpr std::chrono::milliseconds kFirstAlone{500};  // The others join the first agent.
 constexpr std::chrono::seconds kCalm{8};               // Until what the start stirred up is told.
 constexpr std::chrono::milliseconds kBetweenEvents{1'000};
-constexpr std::size_t kPayloadOctets = 200;
+constexpr std::size_t kPayloadBytes = 200;
 
 std::string find_on_path(const std::string& program) {
   const char* path = std::getenv("PATH");
@@ -131,8 +131,8 @@ IdleFigures idle(Agents& agents, double wanted) {
   figures.seconds = seconds.count();
   const double node_seconds = seconds.count() * static_cast<double>(agents.size());
   if (wire && wire_after) {
-    figures.wire_octets_per_second =
-        static_cast<double>(wire_after->octets - wire->octets) / node_seconds;
+    figures.wire_bytes_per_second =
+        static_cast<double>(wire_after->bytes - wire->bytes) / node_seconds;
     figures.packets_per_second =
         static_cast<double>(wire_after->packets - wire->packets) / node_seconds;
   }
@@ -153,7 +153,7 @@ crdt::Result<void> tell(Agents& agents, std::uint64_t count, SerfFigures& figure
   for (std::uint64_t i = 0; i < count; ++i) {
     const std::string name = "bench-" + std::to_string(i);
     const crdt::Instant began = read_clock().steady;
-    const auto told = agents.at(0).tell(name, std::string(kPayloadOctets, 'x'));
+    const auto told = agents.at(0).tell(name, std::string(kPayloadBytes, 'x'));
     if (!told) return told;
     const auto seen = agents.await(agents.size(), kToldWithin, [&](const nlohmann::json& event) {
       return event.value("Name", "") == name;

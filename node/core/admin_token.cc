@@ -23,8 +23,8 @@ std::string draw_token(crdt::Rng& rng, std::string_view name) {
 
 TokenHash hash_token(std::string_view token) {
   TokenHash hash{};
-  CHECK(crypto_generichash(hash.data(), hash.size(), crdt::octets(token), token.size(), nullptr,
-                           0) == 0);
+  CHECK(crypto_generichash(hash.data(), hash.size(), crdt::unsigned_data(token), token.size(),
+                           nullptr, 0) == 0);
   return hash;
 }
 

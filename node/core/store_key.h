@@ -11,7 +11,7 @@ namespace node {
 
 inline constexpr std::size_t kStoreKeyBytesMax = 511;  // LMDB's, as Debian compiles it.
 
-// Not empty, not too long; a leading zero octet marks the store's own keys.
+// Not empty, not too long; a leading zero byte marks the store's own keys.
 inline void check_store_key(crdt::BytesView key) {
   CHECK(!key.empty());
   CHECK(key.size() <= kStoreKeyBytesMax);

@@ -2,7 +2,7 @@
 //
 // Shape    <dir>/data.mdb and lock.mdb (LMDB's), <dir>/lock (DirLock). All keys lie in the main
 //          database, where a commit dirties the fewest pages; the one key that begins with a zero
-//          octet is the store's own: format, cluster and node that it belongs to. A data.mdb is
+//          byte is the store's own: format, cluster and node that it belongs to. A data.mdb is
 //          there only whole and with that key (node/disk/lmdb_create.h), so a missing one means a
 //          new store, and an empty one or one without it is refused: it held something, or is not
 //          ours. A second key of its own says which file it was written to: a store that was copied

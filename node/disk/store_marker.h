@@ -1,6 +1,6 @@
 // StoreMarker: which store a data file is: its format, and the cluster and node it belongs to.
 //
-// Shape    one row of the store's own, whose key begins with a zero octet; three lines.
+// Shape    one row of the store's own, whose key begins with a zero byte; three lines.
 #pragma once
 
 #include <algorithm>

@@ -47,9 +47,9 @@ std::optional<Page> parse_page(crdt::BytesView bytes) {
   crdt::ByteReader in(*sound);
   Page page;
   page.place = {in.number(), in.number(), in.number()};
-  page.flags = in.octet();
-  const std::size_t high = in.octet();
-  page.payload = in.octets(high << 8 | in.octet());
+  page.flags = in.byte();
+  const std::size_t high = in.byte();
+  page.payload = in.bytes(high << 8 | in.byte());
   page.checksum = crdt::from_big_endian(bytes.substr(sound->size()));
   if (in.bad()) return std::nullopt;
   return page;
@@ -65,7 +65,7 @@ bool follows(const std::optional<Page>& page, const Journal::Place& next, bool b
   crdt::ByteReader in(bytes);
   crdt::Bytes key;
   while (in.left() > 0) {
-    const std::uint8_t kind = in.octet();
+    const std::uint8_t kind = in.byte();
     const std::uint64_t shared = in.varint();
     if (shared > key.size()) return false;
     key.resize(shared);
@@ -120,7 +120,7 @@ void Journal::Batch::add(crdt::BytesView key, const std::optional<crdt::BytesVie
   const std::size_t shared = crdt::shared_size(key_, key);
   crdt::ByteWriter head;
   head.reserve(kChangeHeadBytesMax + key.size());
-  head.octet(value ? kPut : kErased).varint(shared).short_run(key.substr(shared));
+  head.byte(value ? kPut : kErased).varint(shared).short_run(key.substr(shared));
   if (value) head.varint(value->size());
   bytes_ += head.take();
   if (value) bytes_ += *value;

@@ -2,10 +2,10 @@
 //
 // Shape    page `seq` lies at slot seq % pages(): a ring. A batch, one transaction's changes,
 //          fills whole pages, the last one padded, so that no page is written twice. A page is
-//            identity, seq, chain (8 octets each)    whose it is; what it follows
+//            identity, seq, chain (8 bytes each)    whose it is; what it follows
 //            flags (1), size (2)                     whether a batch begins and ends here
-//            octets of the batch, zeros, checksum (8)
-//          where the chain is the checksum of the page before it. A change is an octet that says
+//            bytes of the batch, zeros, checksum (8)
+//          where the chain is the checksum of the page before it. A change is a byte that says
 //          whether it puts or erases, what its key shares with the one before it in the batch, the
 //          rest of the key, and the value: lengths as varints.
 //          Where replaying begins, a Place, is kept in the store itself: it moves in the very

@@ -1,7 +1,7 @@
 // JournalRows: the pages of a journal as rows of a store that fails and forgets, for tests and
 // simulation: its faults are theirs, too.
 //
-// Shape    key ff <identity, 8 octets> <slot, 8 octets>; behind every row of a WriteBehind's user.
+// Shape    key ff <identity, 8 bytes> <slot, 8 bytes>; behind every row of a WriteBehind's user.
 //          A sync is a commit of the store: whole pages are there, all or none.
 #pragma once
 

@@ -21,10 +21,10 @@ constexpr std::size_t kBlockBytes = 64 << 10;
 constexpr std::size_t kAlign = alignof(Memtable::Row);
 
 std::uint16_t kind_of(crdt::BytesView key) {
-  const auto octet = [&](std::size_t at) {
+  const auto byte = [&](std::size_t at) {
     return at < key.size() ? static_cast<unsigned char>(key[at]) : 0U;
   };
-  return static_cast<std::uint16_t>(octet(0) << 8U | octet(1));
+  return static_cast<std::uint16_t>(byte(0) << 8U | byte(1));
 }
 
 constexpr std::size_t align(std::size_t size) { return (size + kAlign - 1) / kAlign * kAlign; }
@@ -36,7 +36,7 @@ Memtable::Row* find_rising(const std::vector<Memtable::Row*>& rows, crdt::BytesV
   return (*at)->key() == key ? *at : nullptr;
 }
 
-// How many octets all keys have in common at their beginning.
+// How many bytes all keys have in common at their beginning.
 std::size_t common_size(const std::vector<Memtable::Row*>& rows) {
   crdt::BytesView common = rows.front()->key();
   for (const Memtable::Row* row : rows) {
@@ -45,7 +45,7 @@ std::size_t common_size(const std::vector<Memtable::Row*>& rows) {
   return common.size();
 }
 
-// Most pairs of keys differ in the first eight octets that not all have in common: a number that
+// Most pairs of keys differ in the first eight bytes that not all have in common: a number that
 // lies beside the row's place, where comparing keys would wait for the memory of both.
 void sort(std::vector<Memtable::Row*>& rows) {
   if (rows.empty()) return;
@@ -53,9 +53,9 @@ void sort(std::vector<Memtable::Row*>& rows) {
   std::vector<std::pair<std::uint64_t, Memtable::Row*>> keyed;
   keyed.reserve(rows.size());
   for (Memtable::Row* row : rows) {
-    std::array<char, sizeof(std::uint64_t)> octets{};
-    row->key().copy(octets.data(), octets.size(), common);
-    keyed.emplace_back(crdt::from_big_endian({octets.data(), octets.size()}), row);
+    std::array<char, sizeof(std::uint64_t)> bytes{};
+    row->key().copy(bytes.data(), bytes.size(), common);
+    keyed.emplace_back(crdt::from_big_endian({bytes.data(), bytes.size()}), row);
   }
   std::sort(keyed.begin(), keyed.end(), [](const auto& a, const auto& b) {
     return a.first != b.first ? a.first < b.first : a.second->key() < b.second->key();
@@ -153,7 +153,7 @@ std::vector<Memtable::Row*> Memtable::list() {
     all.assign(rows.begin(), rows.end());
     return all;
   }
-  for (auto& [octets, kind] : kinds_) {
+  for (auto& [bytes, kind] : kinds_) {
     if (!kind.rises) sort(kind.rows);
     all.insert(all.end(), kind.rows.begin(), kind.rows.end());
   }
@@ -162,7 +162,7 @@ std::vector<Memtable::Row*> Memtable::list() {
 
 const Memtable::Rows& Memtable::in_order() {
   if (order_.size() == rows_) return order_;
-  for (auto& [octets, kind] : kinds_) {
+  for (auto& [bytes, kind] : kinds_) {
     if (!kind.rises) sort(kind.rows);
     for (; kind.ordered < kind.rows.size(); ++kind.ordered) {
       order_.insert(order_.end(), kind.rows[kind.ordered]);

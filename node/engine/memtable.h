@@ -2,7 +2,7 @@
 // gone.
 //
 // Shape    rows lie one behind another in blocks of memory and go with the table, all at once, each
-//          with its key behind it. The first two octets of a key are its kind. While the keys of a
+//          with its key behind it. The first two bytes of a key are its kind. While the keys of a
 //          kind rise as they come, as those of a log do, their rows are found by halving, and in
 //          order as they are; a hash index finds those of all other kinds, which are sorted when
 //          somebody asks for the order.
@@ -61,7 +61,7 @@ class Memtable {
   };
   using Rows = absl::btree_set<Row*, Order>;
 
-  // What a row takes beside its octets: itself, and its places in the index and in the order.
+  // What a row takes beside its bytes: itself, and its places in the index and in the order.
   static constexpr std::size_t kRowBytes = sizeof(Row) + 24;
 
   [[nodiscard]] bool empty() const { return rows_ == 0; }
@@ -76,7 +76,7 @@ class Memtable {
   // Whether keys of this one's kind rose so far.
   [[nodiscard]] bool rises(crdt::BytesView key) const;
 
-  // `value` may be a view of what it replaces. REQUIRES a key of 65,535 octets at most.
+  // `value` may be a view of what it replaces. REQUIRES a key of 65,535 bytes at most.
   Row& set(crdt::BytesView key, const std::optional<crdt::BytesView>& value);
   // The two halves of set(). A new row is marked as erased and has room for `value_bytes`.
   [[nodiscard]] Row& find_or_add(crdt::BytesView key, std::size_t value_bytes);

@@ -13,7 +13,7 @@
 namespace node {
 namespace {
 
-// At two thirds a table begins to move, and while three octets of it move for each that is added,
+// At two thirds a table begins to move, and while three bytes of it move for each that is added,
 // what gathers beside it comes to two ninths: both stay within the limit, and there is room for a
 // batch.
 constexpr std::size_t kMovedPerAdded = 3;

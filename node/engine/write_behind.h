@@ -105,7 +105,7 @@ class WriteBehind final : public Store, private crdt::Transaction {
   void check_key(crdt::BytesView key) const;
   void set(crdt::BytesView key, const std::optional<crdt::BytesView>& value);
 
-  // How many octets of tables the batch takes.
+  // How many bytes of tables the batch takes.
   [[nodiscard]] std::size_t collect_batch();
   [[nodiscard]] std::uint64_t journal_pages_max() const {
     return std::min(limits_.journal_pages, journal_.pages() + journal_.room());
@@ -137,7 +137,7 @@ class WriteBehind final : public Store, private crdt::Transaction {
   std::vector<Memtable::Row*> moving_;  // The rows of moves_ in the order of their keys,
   std::size_t moved_ = 0;               // and how many of them are in their places.
   Journal::Place moves_end_;            // All of moves_ came from pages of the journal before it.
-  std::size_t move_due_ = 0;            // Octets that should have moved since the last step.
+  std::size_t move_due_ = 0;            // Bytes that should have moved since the last step.
   crdt::Bytes void_begin_;              // The store behind has no row from here
   crdt::Bytes void_end_;                // to before this key.
   std::uint64_t commits_ = 0;

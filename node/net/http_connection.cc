@@ -317,9 +317,9 @@ void HttpConnection::on_watched(ExchangeId exchange, error_code error) {
   watching_ = false;
   if (stage_ == Stage::kClosed) return retire_if_quiet();
   if (error || exchange != exchange_) return;
-  char octet;
+  char byte;
   error_code peeked;
-  socket_.receive(asio::buffer(&octet, 1), TcpSocket::message_peek, peeked);
+  socket_.receive(asio::buffer(&byte, 1), TcpSocket::message_peek, peeked);
   if (peeked == asio::error::would_block) return;
   if (peeked) return close();
   more_waits_ = true;

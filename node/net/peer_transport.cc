@@ -38,7 +38,7 @@ struct Link {
   std::vector<char> in = std::vector<char>(PeerTransport::kReadBytes);
   std::deque<crdt::Bytes> out;
   std::size_t out_bytes = 0;   // Of all in `out`, the sent part of the first included.
-  std::size_t first_sent = 0;  // Octets of the first that have left.
+  std::size_t first_sent = 0;  // Bytes of the first that have left.
   bool writing = false;
   bool closing = false;
   bool closed = false;

@@ -14,7 +14,7 @@ crdt::Rng::Seed seed_from_system() {
   do {
     drawn = getrandom(seed.data(), seed.size(), 0);
   } while (drawn < 0 && errno == EINTR);
-  // Up to 256 octets getrandom gives all or nothing; a kernel without it cannot run Muster.
+  // Up to 256 bytes getrandom gives all or nothing; a kernel without it cannot run Muster.
   CHECK(drawn == static_cast<ssize_t>(seed.size()));
   return seed;
 }

@@ -5,7 +5,7 @@
 
 namespace node {
 
-// 32 octets of getrandom(2). Waits, once after boot, until the kernel has gathered enough.
+// 32 bytes of getrandom(2). Waits, once after boot, until the kernel has gathered enough.
 [[nodiscard]] crdt::Rng::Seed seed_from_system();
 
 }  // namespace node

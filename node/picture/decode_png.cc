@@ -23,13 +23,13 @@ PngChunks scan_png_chunks(std::string_view file) {
   PngChunks chunks;
   crdt::ByteReader reader(file.substr(8));
   while (reader.left() > kEnd.size() && !reader.bad()) {
-    const std::size_t length = big_endian_field(reader.octets(4));
-    const std::string_view type = reader.octets(4);
-    const std::string_view data_and_checksum = reader.octets(length + 4);
+    const std::size_t length = big_endian_field(reader.bytes(4));
+    const std::string_view type = reader.bytes(4);
+    const std::string_view data_and_checksum = reader.bytes(length + 4);
     if (type == "eXIf") chunks.exif = data_and_checksum.substr(0, length);
     if (type != "IHDR" && type != "PLTE" && type != "IDAT") chunks.only_pixels = false;
   }
-  if (reader.octets(reader.left()) != kEnd) chunks.only_pixels = false;
+  if (reader.bytes(reader.left()) != kEnd) chunks.only_pixels = false;
   return chunks;
 }
 

@@ -80,7 +80,7 @@ Status StatusReporter::status(const crdt::Now& now) {
     const gossip::Comparer::Counts& compared = core_.peer->comparer().counts();
     status.counters["compared_same"] = compared.same;
     status.counters["compared_differed"] = compared.differed;
-    status.counters["compared_octets"] = core_.peer->compare_octets();
+    status.counters["compared_octets"] = core_.peer->compare_bytes();
     status.counters["states_united"] = core_.peer->united();
   }
   return status;

@@ -25,7 +25,8 @@ constexpr int kBase64 = sodium_base64_VARIANT_ORIGINAL;
 ordered_json text_of(crdt::BytesView bytes) {
   if (slack::to_valid_utf8(bytes) == bytes) return std::string(bytes);
   std::string base64(sodium_base64_ENCODED_LEN(bytes.size(), kBase64), '\0');
-  sodium_bin2base64(base64.data(), base64.size(), crdt::octets(bytes), bytes.size(), kBase64);
+  sodium_bin2base64(base64.data(), base64.size(), crdt::unsigned_data(bytes), bytes.size(),
+                    kBase64);
   base64.pop_back();  // The closing zero.
   return {{"base64", std::move(base64)}};
 }

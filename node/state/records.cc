@@ -17,7 +17,7 @@ constexpr std::size_t kNumbersBytes = 20;  // Two lengths of runs below 2 MiB, t
 crdt::Bytes request_key(crdt::ReplicaId handler, crdt::BytesView event) {
   crdt::ByteWriter key;
   key.reserve(1 + sizeof handler.value + event.size());
-  return key.octet(kRequestKind).number(handler.value).octets(event).take();
+  return key.byte(kRequestKind).number(handler.value).bytes(event).take();
 }
 
 // What follows the answer and the detail; the epoch in records that do not say.

@@ -9,7 +9,7 @@
 //          Both say when they were made and to which document they belong: retention goes by that
 //          (crdt/repository/horizon.h). A request record that does not is of an earlier version,
 //          and kept.
-// Units    replica id and event are 8 octets big-endian; times are whole seconds, as Slack signed.
+// Units    replica id and event are 8 bytes big-endian; times are whole seconds, as Slack signed.
 #pragma once
 
 #include <optional>

@@ -152,7 +152,7 @@ void Gatekeeper::look_at(Removal& removal, NodeIndex node) {
   if (said <= kHandshakeBytesMax) return;
   fail("links of a removed node close within a second",
        name_of(node) + " knows that " + name_of(removal.machine) + " was removed and has said " +
-           std::to_string(said) + " octets to it on a link that stands");
+           std::to_string(said) + " bytes to it on a link that stands");
 }
 
 // What nodes share is told to operators.

@@ -3,7 +3,7 @@
 //
 // Shape    simulation/cluster/checked_signatures.cc defines libsodium's
 //          crypto_sign_verify_detached(), whose answer it returns; who calls it does not know. An
-//          octet that differs anywhere, in the signature, the text or the key, is another
+//          byte that differs anywhere, in the signature, the text or the key, is another
 //          signature, and is checked. So is it with crypto_sign_ed25519_pk_to_curve25519(), which
 //          takes as long as checking one.
 // Size     kCheckedMax signatures with their texts, half a kilobyte each; then all are forgotten.

@@ -113,7 +113,7 @@ class Network {
   [[nodiscard]] std::uint64_t bytes_sent() const { return bytes_sent_; }
   [[nodiscard]] std::size_t connections() const { return connections_.size(); }
   [[nodiscard]] bool linked(NodeIndex a, NodeIndex b) const;
-  // The most octets that `from` has said to `to` in a connection whose end it still holds.
+  // The most bytes that `from` has said to `to` in a connection whose end it still holds.
   [[nodiscard]] std::uint64_t said(NodeIndex from, NodeIndex to) const;
 
  private:
@@ -130,7 +130,7 @@ class Network {
     NodeIndex node = 0;
     gossip::LinkId link;
     bool open = true;            // The node holds this end.
-    std::uint64_t said = 0;      // Octets, by the node.
+    std::uint64_t said = 0;      // Bytes, by the node.
     std::deque<Piece> incoming;  // Towards it.
     std::size_t incoming_bytes = 0;
     bool due = false;            // An arrival is scheduled.

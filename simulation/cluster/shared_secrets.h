@@ -2,7 +2,7 @@
 // remembers it for the other: here both live in one process.
 //
 // Shape    simulation/cluster/shared_secrets.cc defines libsodium's crypto_scalarmult() and
-//          crypto_scalarmult_base(), whose octets these return; who calls them does not know. A key
+//          crypto_scalarmult_base(), whose bytes these return; who calls them does not know. A key
 //          that was altered on its way is another key, and is worked out anew.
 // Size     kSecretsMax secrets and as many keys; then all are forgotten, and worked out again.
 // Thread   one.

@@ -63,8 +63,8 @@ void Diagram::on_step(Time time, std::size_t node, std::string_view what, std::s
   events_left_out_ += trim(events_, kEventsMax);
 }
 
-std::uint64_t Diagram::on_send(Time time, std::size_t from, std::size_t to, std::size_t octets) {
-  messages_.push_back({from, to, time, kNever, octets});
+std::uint64_t Diagram::on_send(Time time, std::size_t from, std::size_t to, std::size_t bytes) {
+  messages_.push_back({from, to, time, kNever, bytes});
   first_message_ += trim(messages_, kMessagesMax);
   return first_message_ + messages_.size() - 1;
 }

@@ -34,7 +34,7 @@ struct DiagramMessage {
   std::size_t to = 0;
   Time sent{};
   Time arrived{-1};  // kNever: lost, or on its way when the run ended.
-  std::size_t octets = 0;
+  std::size_t bytes = 0;
 };
 
 // A field of one store that changed its value.
@@ -61,13 +61,12 @@ class Diagram {
   static constexpr std::size_t kMessagesMax = 80'000;  // what a browser still opens at once.
   static constexpr std::size_t kChangesMax = 40'000;
   static constexpr std::size_t kSamplesMax = 20'000;
-  static constexpr std::size_t kWordsMax = 600;  // Octets of one event's words.
+  static constexpr std::size_t kWordsMax = 600;  // Bytes of one event's words.
 
   // --- what Trace and Network tell ---
   void on_step(Time time, std::size_t node, std::string_view what, std::string_view bytes);
   // Returns the message's name, never 0.
-  [[nodiscard]] std::uint64_t on_send(Time time, std::size_t from, std::size_t to,
-                                      std::size_t octets);
+  [[nodiscard]] std::uint64_t on_send(Time time, std::size_t from, std::size_t to, std::size_t raw);
   void on_arrival(Time time, std::uint64_t message);
 
   // --- what DiagramWatch tells ---

@@ -21,7 +21,7 @@ void Trace::add(Time time, std::size_t node, std::string_view what, std::string_
   if (wanted_ && *wanted_ == steps_) {
     description_ = to_text(time) + " node " + static_cast<char>('a' + node) + " " +
                    std::string(what) + ", " + std::to_string(bytes.size()) +
-                   " octets: " + crdt::to_hex(bytes.substr(0, kBytesShown));
+                   " bytes: " + crdt::to_hex(bytes.substr(0, kBytesShown));
   }
   if (diagram_ != nullptr) diagram_->on_step(time, node, what, bytes);
   ++steps_;

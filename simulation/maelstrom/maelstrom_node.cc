@@ -21,12 +21,12 @@ using namespace std::chrono_literals;
 gossip::PrivateKey key_of(const std::string& name) {
   const std::string text = "muster-maelstrom " + name;
   gossip::PrivateKey key;
-  crypto_generichash(key.bytes.data(), key.bytes.size(), crdt::octets(text), text.size(), nullptr,
-                     0);
+  crypto_generichash(key.bytes.data(), key.bytes.size(), crdt::unsigned_data(text), text.size(),
+                     nullptr, 0);
   return key;
 }
 
-// Maelstrom counts messages, not octets, over links of 100 ms, where nobody waits for
+// Maelstrom counts messages, not bytes, over links of 100 ms, where nobody waits for
 // acknowledgements; and judges 10 s after the last partition.
 gossip::Config gossip_config(const std::string& self, const std::set<std::string>& names) {
   gossip::Config config;

@@ -23,7 +23,7 @@ namespace simulation::maelstrom {
 
 class Service {
  public:
-  // As its path must stay within crdt::kPathBytesMax, each octet escaped. Maelstrom's are integers.
+  // As its path must stay within crdt::kPathBytesMax, each byte escaped. Maelstrom's are integers.
   static constexpr std::size_t kElementBytesMax = 80;
 
   // A change that was made here, and the row that logs it.

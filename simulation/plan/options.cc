@@ -19,7 +19,7 @@ const std::vector<FaultInfo> kAll{
     {FaultKind::kSwizzle, "swizzle", "{nodes} are cut off one by one and come back shuffled", true},
     {FaultKind::kResets, "resets", "connections of {nodes} break, often within a frame", true},
     {FaultKind::kFlips, "flips", "bits turn on the way to and from {nodes}", true},
-    {FaultKind::kDrips, "drips", "what {nodes} get arrives octet by octet", true},
+    {FaultKind::kDrips, "drips", "what {nodes} get arrives byte by byte", true},
     {FaultKind::kSlowLink, "slow-link", "links of {nodes}, or one way of one of them, take seconds",
      true},
     {FaultKind::kHalfOpen, "half-open", "{nodes} forget their connections; nobody is told", true},

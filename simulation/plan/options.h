@@ -27,7 +27,7 @@ enum class FaultKind {
   // Links.
   kResets,    // Connections break, often in the middle of a frame.
   kFlips,     // Bits turn on the way.
-  kDrips,     // Everything arrives octet by octet.
+  kDrips,     // Everything arrives byte by byte.
   kSlowLink,  // Seconds, not milliseconds.
   kHalfOpen,  // One end forgets its connections; the other does not know.
   kLies,      // A member adds to its words what no honest one says (simulation/run/liars.h).

@@ -76,7 +76,7 @@ json messages_of(const Diagram& diagram) {
   json rows = json::array();
   for (const DiagramMessage& message : diagram.messages()) {
     rows.push_back(
-        {message.from, message.to, message.sent.count(), message.arrived.count(), message.octets});
+        {message.from, message.to, message.sent.count(), message.arrived.count(), message.bytes});
   }
   return rows;
 }

@@ -24,7 +24,7 @@ std::string camel(std::string_view words) {
   return name;
 }
 
-// One octet inside a string literal. '?' is escaped so that no two make a trigraph.
+// One byte inside a string literal. '?' is escaped so that no two make a trigraph.
 std::string escaped(char c) {
   if (c == '\n') return "\\n";
   if (c == '"' || c == '\\' || c == '?') return std::string("\\") + c;

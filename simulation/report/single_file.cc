@@ -20,7 +20,8 @@ std::string resolve_reference(const std::string& from, const std::string& refere
 std::string base64_of(std::string_view text) {
   constexpr int kVariant = sodium_base64_VARIANT_ORIGINAL;
   std::string encoded(sodium_base64_encoded_len(text.size(), kVariant), '\0');
-  sodium_bin2base64(encoded.data(), encoded.size(), crdt::octets(text), text.size(), kVariant);
+  sodium_bin2base64(encoded.data(), encoded.size(), crdt::unsigned_data(text), text.size(),
+                    kVariant);
   encoded.pop_back();  // The terminating zero.
   return encoded;
 }

@@ -13,7 +13,7 @@ namespace {
 
 constexpr char kFieldSeparator = ' ';  // No document key holds one.
 
-// Octets that are no text are shown as hex.
+// Bytes that are no text are shown as hex.
 std::string words_of(const std::string& value) {
   if (value.empty()) return "(empty)";
   const bool text = std::none_of(value.begin(), value.end(), [](char c) {

@@ -16,7 +16,7 @@ enum class Lie : std::uint8_t {
   kFutureTime,       // Until which all records are to be forgotten.
   kJumpOfAnother,    // An incarnation under which the hearer is dead.
   kJumpOfItsOwn,     // One under which the liar is alive.
-  kEndlessDocument,  // It is offered, and then sent an octet at a time.
+  kEndlessDocument,  // It is offered, and then sent a byte at a time.
 };
 inline constexpr std::uint64_t kLies = static_cast<std::uint64_t>(Lie::kEndlessDocument) + 1;
 

@@ -279,7 +279,7 @@ class Runner {
     const std::uint64_t rate = (cluster_.network().bytes_sent() - sent) / seconds;
     if (rate > kQuietBytesMax) {
       fail("liveness", "equal peers are quiet",
-           std::to_string(rate) + " octets a link's end and second");
+           std::to_string(rate) + " bytes a link's end and second");
     }
   }
 
@@ -400,7 +400,7 @@ class Runner {
                          plan_.alerts.size();
     if (cluster_.disk(node).bytes() <= kBytesFixed + kBytesPerChange * changes) return;
     fail("bounds", "stores grow with what they hold",
-         std::to_string(cluster_.disk(node).bytes()) + " octets on " + letter_of(node));
+         std::to_string(cluster_.disk(node).bytes()) + " bytes on " + letter_of(node));
   }
 
   void add_contents() {

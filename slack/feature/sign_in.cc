@@ -22,8 +22,8 @@ std::string_view sign_in_folder(SignInKind kind) {
 
 std::string sign_in_path(SignInKind kind, std::string_view secret) {
   std::array<unsigned char, 32> hash{};
-  CHECK(crypto_generichash(hash.data(), hash.size(), crdt::octets(secret), secret.size(), nullptr,
-                           0) == 0);
+  CHECK(crypto_generichash(hash.data(), hash.size(), crdt::unsigned_data(secret), secret.size(),
+                           nullptr, 0) == 0);
   return crdt::child_path(sign_in_folder(kind),
                           crdt::to_hex(std::string(hash.begin(), hash.end())));
 }

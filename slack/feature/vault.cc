@@ -25,10 +25,10 @@ unsigned char* writable(crdt::Bytes& bytes) {
 
 crdt::Bytes Vault::derive(std::string_view purpose, crdt::BytesView input) const {
   const crdt::Bytes message =
-      crdt::ByteWriter().short_run("muster vault 1").short_run(purpose).octets(input).take();
+      crdt::ByteWriter().short_run("muster vault 1").short_run(purpose).bytes(input).take();
   crdt::Bytes hash(crypto_generichash_BYTES, '\0');
-  crypto_generichash(writable(hash), hash.size(), crdt::octets(message), message.size(),
-                     crdt::octets(secret_), secret_.size());
+  crypto_generichash(writable(hash), hash.size(), crdt::unsigned_data(message), message.size(),
+                     crdt::unsigned_data(secret_), secret_.size());
   return hash;
 }
 
@@ -36,9 +36,9 @@ crdt::Bytes Vault::encrypt(std::string_view purpose, crdt::BytesView plain) cons
   const crdt::Bytes key = derive("key", purpose);
   crdt::Bytes cipher = derive("nonce", crdt::Bytes(key).append(plain));
   cipher.resize(kOverheadBytes + plain.size());
-  crypto_aead_xchacha20poly1305_ietf_encrypt(writable(cipher) + kNonceBytes, nullptr,
-                                             crdt::octets(plain), plain.size(), nullptr, 0, nullptr,
-                                             crdt::octets(cipher), crdt::octets(key));
+  crypto_aead_xchacha20poly1305_ietf_encrypt(
+      writable(cipher) + kNonceBytes, nullptr, crdt::unsigned_data(plain), plain.size(), nullptr, 0,
+      nullptr, crdt::unsigned_data(cipher), crdt::unsigned_data(key));
   return cipher;
 }
 
@@ -47,8 +47,9 @@ std::optional<crdt::Bytes> Vault::decrypt(std::string_view purpose, crdt::BytesV
   const crdt::Bytes key = derive("key", purpose);
   crdt::Bytes plain(cipher.size() - kOverheadBytes, '\0');
   const int failed = crypto_aead_xchacha20poly1305_ietf_decrypt(
-      writable(plain), nullptr, nullptr, crdt::octets(cipher) + kNonceBytes,
-      cipher.size() - kNonceBytes, nullptr, 0, crdt::octets(cipher), crdt::octets(key));
+      writable(plain), nullptr, nullptr, crdt::unsigned_data(cipher) + kNonceBytes,
+      cipher.size() - kNonceBytes, nullptr, 0, crdt::unsigned_data(cipher),
+      crdt::unsigned_data(key));
   if (failed != 0) return std::nullopt;
   return plain;
 }

@@ -28,14 +28,14 @@ std::optional<std::array<unsigned char, size>> digest_of(std::string_view signat
   const auto digit = [](char c) {
     return c >= '0' && c <= '9' ? c - '0' : c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
   };
-  std::array<unsigned char, size> octets;
+  std::array<unsigned char, size> bytes;
   for (std::size_t i = 0; i < size; ++i) {
     const int high = digit(signature[2 * i]);
     const int low = digit(signature[2 * i + 1]);
     if (high < 0 || low < 0) return std::nullopt;
-    octets[i] = static_cast<unsigned char>(high * 16 + low);
+    bytes[i] = static_cast<unsigned char>(high * 16 + low);
   }
-  return octets;
+  return bytes;
 }
 
 }  // namespace
@@ -85,7 +85,7 @@ Verifier::Hmac Verifier::keyed_with(std::string_view secret) {
   const std::array<OSSL_PARAM, 2> params{
       OSSL_PARAM_construct_utf8_string(OSSL_MAC_PARAM_DIGEST, digest.data(), 0),
       OSSL_PARAM_construct_end()};
-  CHECK(EVP_MAC_init(keyed.get(), crdt::octets(secret), secret.size(), params.data()));
+  CHECK(EVP_MAC_init(keyed.get(), crdt::unsigned_data(secret), secret.size(), params.data()));
   return keyed;
 }
 
@@ -98,8 +98,8 @@ Verifier::Digest Verifier::digest(const Hmac& hmac, std::string_view timestamp,
   prefix.append(":").append(timestamp).append(":");
   Digest digest;
   std::size_t written = 0;
-  CHECK(EVP_MAC_update(context, crdt::octets(prefix), prefix.size()));
-  CHECK(EVP_MAC_update(context, crdt::octets(body), body.size()));
+  CHECK(EVP_MAC_update(context, crdt::unsigned_data(prefix), prefix.size()));
+  CHECK(EVP_MAC_update(context, crdt::unsigned_data(body), body.size()));
   CHECK(EVP_MAC_final(context, digest.data(), &written, digest.size()));
   CHECK(written == digest.size());
   return digest;
@@ -107,8 +107,8 @@ Verifier::Digest Verifier::digest(const Hmac& hmac, std::string_view timestamp,
 
 std::string Verifier::sign(std::string_view timestamp, std::string_view body) {
   const Digest signature = digest(current_, timestamp, body);
-  const auto* octets = reinterpret_cast<const char*>(signature.data());
-  return std::string(kPrefix) + crdt::to_hex({octets, signature.size()});
+  const auto* bytes = reinterpret_cast<const char*>(signature.data());
+  return std::string(kPrefix) + crdt::to_hex({bytes, signature.size()});
 }
 
 Verdict Verifier::check(const Header& timestamp, const Header& signature, std::string_view body,

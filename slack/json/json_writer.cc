@@ -14,28 +14,28 @@ constexpr bool needs_care(char c) {
   return byte < 0x20 || byte >= 0x7F || c == '"' || c == '\\';
 }
 
-// By octet: short keys and the ends of values are looked up one by one.
+// By byte: short keys and the ends of values are looked up one by one.
 constexpr auto kNeedsCare = [] {
   std::array<bool, 256> table{};
   for (std::size_t i = 0; i < table.size(); ++i) table[i] = needs_care(static_cast<char>(i));
   return table;
 }();
 
-// Whether any of eight octets may need care; never says no where one does.
+// Whether any of eight bytes may need care; never says no where one does.
 bool any_needs_care(const char* eight) {
   constexpr std::uint64_t kOnes = 0x0101010101010101;
   constexpr std::uint64_t kHighs = kOnes << 7;
   std::uint64_t word = 0;
   std::memcpy(&word, eight, sizeof(word));
-  const auto below = [](std::uint64_t octets, std::uint64_t limit) {
-    return octets - kOnes * limit;  // A high bit rises in each octet that borrows.
+  const auto below = [](std::uint64_t bytes, std::uint64_t limit) {
+    return bytes - kOnes * limit;  // A high bit rises in each byte that borrows.
   };
   const std::uint64_t flags = word | (word + kOnes) | below(word, 0x20) |
                               below(word ^ (kOnes * '"'), 1) | below(word ^ (kOnes * '\\'), 1);
   return (flags & kHighs) != 0;
 }
 
-// How many octets at the front of `text` stand for themselves.
+// How many bytes at the front of `text` stand for themselves.
 std::size_t plain_bytes(std::string_view text) {
   std::size_t at = 0;
   while (text.size() - at >= sizeof(std::uint64_t) && !any_needs_care(text.data() + at)) {

@@ -4,7 +4,7 @@
 // and writing off that path, stays with nlohmann.
 //
 // Shape    calls mirror the text: begin_object, key, value, end_object. Commas are the writer's.
-// Laws     what it writes is valid JSON and valid UTF-8 for any bytes: octets that are not UTF-8
+// Laws     what it writes is valid JSON and valid UTF-8 for any bytes: bytes that are not UTF-8
 //          become U+FFFD. Calling out of order is a bug (CHECK).
 // Size     kDepthMax levels.
 #pragma once

@@ -15,7 +15,7 @@ int hex_digit(char c) {
   return -1;
 }
 
-// How many octets at the front of `text` stand for themselves.
+// How many bytes at the front of `text` stand for themselves.
 std::size_t literal_bytes(std::string_view text) {
   std::size_t at = 0;
   while (at < text.size() && text[at] != '%' && text[at] != '+') ++at;
@@ -71,8 +71,8 @@ void encode(std::string& out, std::string_view text) {
 crdt::Result<Form> Form::parse(std::string_view body) {
   Form form;
   form.fields_.reserve(kFieldsExpected);
-  form.octets_ = std::make_unique_for_overwrite<char[]>(body.size());
-  char* out = form.octets_.get();
+  form.bytes_ = std::make_unique_for_overwrite<char[]>(body.size());
+  char* out = form.bytes_.get();
   while (!body.empty()) {
     const std::size_t end = std::min(body.find('&'), body.size());
     const std::string_view piece = body.substr(0, end);

@@ -1,6 +1,6 @@
 // Form: an application/x-www-form-urlencoded body, such as a slash command.
 //
-// Shape    fields in the order they came, decoded: '+' is a space, %XX an octet. Octets survive as
+// Shape    fields in the order they came, decoded: '+' is a space, %XX a byte. Bytes survive as
 //          they are: NUL and invalid UTF-8 are the reader's business. Empty pieces ("a=1&&b=2") are
 //          skipped; a piece without '=' is a field with an empty value. What needed no decoding is
 //          a view into the body, which the Form must not outlive.
@@ -39,13 +39,13 @@ class Form {
   [[nodiscard]] std::size_t size() const { return fields_.size(); }
 
  private:
-  // Views into the body, or into octets_, whose place in memory survives a move of the Form.
+  // Views into the body, or into bytes_, whose place in memory survives a move of the Form.
   struct Field {
     std::string_view name;
     std::string_view value;
   };
 
-  std::unique_ptr<char[]> octets_;  // Names and values that had to be decoded; most have not.
+  std::unique_ptr<char[]> bytes_;  // Names and values that had to be decoded; most have not.
   std::vector<Field> fields_;
 };
 

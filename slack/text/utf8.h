@@ -1,6 +1,6 @@
 // UTF-8: text as code points, without trusting that it is text.
 //
-// Laws     every function takes any bytes. One octet that starts no valid sequence is one
+// Laws     every function takes any bytes. One byte that starts no valid sequence is one
 //          "character" that reads as U+FFFD, as WHATWG decoders show it, so lengths and cuts are
 //          always defined.
 #pragma once
@@ -16,14 +16,14 @@ inline constexpr std::string_view kReplacement = "\xEF\xBF\xBD";  // U+FFFD
 
 struct CodePoint {
   std::uint32_t value = 0;
-  std::size_t bytes = 1;  // How many octets it took.
-  bool valid = true;      // False: the octet is not UTF-8 and value is U+FFFD.
+  std::size_t bytes = 1;  // How many bytes it took.
+  bool valid = true;      // False: the byte is not UTF-8 and value is U+FFFD.
 };
 
 // The code point at the front. REQUIRES a non-empty text.
 [[nodiscard]] CodePoint first_code_point(std::string_view text);
 
-// How many octets at the front are ASCII.
+// How many bytes at the front are ASCII.
 [[nodiscard]] std::size_t ascii_bytes(std::string_view text);
 
 // How many code points.

@@ -44,8 +44,8 @@ std::string signature_header(const std::vector<std::string>& secrets, std::strin
   std::string header;
   for (const std::string& secret : secrets) {
     std::array<unsigned char, kMacBytes> mac{};
-    CHECK(HMAC(EVP_sha256(), secret.data(), static_cast<int>(secret.size()), crdt::octets(content),
-               content.size(), mac.data(), nullptr) != nullptr);
+    CHECK(HMAC(EVP_sha256(), secret.data(), static_cast<int>(secret.size()),
+               crdt::unsigned_data(content), content.size(), mac.data(), nullptr) != nullptr);
     std::array<char, 2 * kMacBytes> text{};
     sodium_bin2base64(text.data(), text.size(), mac.data(), mac.size(),
                       sodium_base64_VARIANT_ORIGINAL);

@@ -58,7 +58,7 @@ void two_copies() {
   bench::row("join two copies", joined - copy, "us", 50,
              "fragment and merge; every task changed on both sides; its copy taken off");
   const crdt::Bytes bytes = crdt::encode(right.document().fragment(left.document().context()));
-  bench::row("that fragment", static_cast<double>(bytes.size()), "octets", 0, "encoded");
+  bench::row("that fragment", static_cast<double>(bytes.size()), "bytes", 0, "encoded");
 }
 
 crdt::Bytes stored(const crdt::Document& document) {
@@ -86,7 +86,7 @@ void removed_for_good() {
   const auto size_of = [](const crdt::Document& of) {
     return static_cast<double>(stored(of).size());
   };
-  bench::row("stored, above what lives", size_of(document) - size_of(live), "octets", 64,
+  bench::row("stored, above what lives", size_of(document) - size_of(live), "bytes", 64,
              "Yjs 19.6 KB, Loro 10.4 KB, Automerge 99 KB");
 }
 

@@ -153,11 +153,11 @@ int main(int count, char** arguments) {
     const auto each = static_cast<double>(part);
     const double user = (after.user_us - before.user_us) / each;
     const double system = (after.system_us - before.system_us) / each;
-    const double octets = 4096 * static_cast<double>(peer.store().journal_end().seq - pages) / each;
+    const double bytes = 4096 * static_cast<double>(peer.store().journal_end().seq - pages) / each;
     bench::row("requests " + std::to_string(i * part) + " to " + std::to_string((i + 1) * part),
                user + system, "us", 0,
                std::to_string(user) + " user, " + std::to_string(system) + " system, " +
-                   std::to_string(octets) + " octets of journal");
+                   std::to_string(bytes) + " bytes of journal");
   }
   return 0;
 }

@@ -87,7 +87,7 @@ slack::HttpRequest view_of(const node::HttpRequest& http) {
 }
 
 void front(const Prepared& prepared) {
-  bench::heading("a request of ~800 octets comes in");
+  bench::heading("a request of ~800 bytes comes in");
   node::HttpParser parser(1 << 20);
   bench::row("parse HTTP", microseconds_of([&](std::uint64_t i) {
                std::size_t taken = 0;
@@ -171,7 +171,7 @@ void answer() {
                out += body;
                keep(out);
              }),
-             "us", 0, std::to_string(body.size()) + " octets of Block Kit");
+             "us", 0, std::to_string(body.size()) + " bytes of Block Kit");
 }
 
 // The composition over many channels; `changed` requests of the workload in order, once each.
@@ -217,7 +217,7 @@ void whole() {
         "requests " + std::to_string(part * kPart) + " to " + std::to_string((part + 1) * kPart),
         spent.count() / count, "us", 0,
         std::to_string((store.rows() - rows) / kPart) + " rows, " +
-            std::to_string((store.bytes() - bytes) / kPart) + " octets a request; no store");
+            std::to_string((store.bytes() - bytes) / kPart) + " bytes a request; no store");
   }
 }
 

@@ -26,7 +26,7 @@ class Grove : public test::Mesh {
     report("seconds from the start until all have heard of all", until_quiet(), 60);
     report("links a peer, most", most_links(), 8);
     report("payload copies a peer and change", copies({}), 1.1);
-    report("octets a peer and second, idle", octets_a_second(10s), 400);
+    report("bytes a peer and second, idle", bytes_a_second(10s), 400);
     std::set<std::size_t> dead;
     while (dead.size() < size() * 3 / 10) dead.insert(1 + rng().below(size() - 1));
     for (const std::size_t node : dead) isolate(node);
@@ -48,7 +48,7 @@ class Grove : public test::Mesh {
   }
 
   // Of a peer.
-  double octets_a_second(std::chrono::seconds time) {
+  double bytes_a_second(std::chrono::seconds time) {
     const std::uint64_t before = bytes_sent();
     pass(time);
     return static_cast<double>(bytes_sent() - before) / static_cast<double>(size()) /
@@ -57,7 +57,7 @@ class Grove : public test::Mesh {
 
   double until_quiet() {
     const crdt::Instant began = now();
-    while (octets_a_second(5s) > 400 && now() - began < 5min) continue;
+    while (bytes_a_second(5s) > 400 && now() - began < 5min) continue;
     return std::chrono::duration<double>(now() - began).count();
   }
 

@@ -17,21 +17,21 @@ using node::bench::Channel;
 constexpr std::uint64_t kTasks = 16;
 
 // Of each part of a frame: its length, its kind and the tag (gossip/crypto/secure_channel.h).
-constexpr double kSealOctets = 2 + 1 + gossip::kTagBytes;
+constexpr double kSealBytes = 2 + 1 + gossip::kTagBytes;
 
-double octets(const crdt::Bytes& bytes) { return static_cast<double>(bytes.size()); }
-double octets(const crdt::Record& record) { return octets(record.key) + octets(record.value); }
+double size_of(const crdt::Bytes& bytes) { return static_cast<double>(bytes.size()); }
+double size_of(const crdt::Record& record) { return size_of(record.key) + size_of(record.value); }
 
 double values_of(const crdt::Delta& delta) {
   double size = 0;
-  for (const crdt::Leaf& leaf : delta.written) size += octets(leaf.value);
+  for (const crdt::Leaf& leaf : delta.written) size += size_of(leaf.value);
   return size;
 }
 
 // What says where and what, spelt out: no encoding can do without it the first time. The handled
 // mark's path is the request's id, which the stamp holds.
 double where_of(const std::string& key, const crdt::Delta& delta) {
-  return octets(key) + octets(delta.written.front().path);
+  return size_of(key) + size_of(delta.written.front().path);
 }
 
 // One direction of a link, as a writer sees it.
@@ -46,8 +46,8 @@ struct Line {
     sent.begin_message();
     sent.refer(out, key);
     crdt::write_compact(out, delta, sent);
-    definitions = octets(told.tell(sent));
-    return octets(out.take());
+    definitions = size_of(told.tell(sent));
+    return size_of(out.take());
   }
 };
 
@@ -59,7 +59,7 @@ double around(const std::string& key, const crdt::Delta& delta, std::uint64_t se
   names.refer(bare, key);
   crdt::write_compact(bare, delta, names);
   const crdt::Change change{{{key, delta}}, {}};
-  return octets(gossip::encode_push(seq, true, change, names)) - octets(bare.take()) + kSealOctets;
+  return size_of(gossip::encode_push(seq, true, change, names)) - size_of(bare.take()) + kSealBytes;
 }
 
 void status_change() {
@@ -95,21 +95,21 @@ void status_change() {
   Line line;
   const crdt::Delta early = by_second(" !done");
   const double told_early = line.carry(key, early) + line.definitions;
-  bench::row("the first on a link", told_early, "octets", 0, "with the definitions of its names");
-  bench::row("of it key, path and values", where_of(key, early) + values_of(early), "octets", 0,
+  bench::row("the first on a link", told_early, "bytes", 0, "with the definitions of its names");
+  bench::row("of it key, path and values", where_of(key, early) + values_of(early), "bytes", 0,
              "cannot be done without");
   bench::row("the first without them", told_early - where_of(key, early) - values_of(early),
-             "octets", 0, "three replica ids, the author, the request");
+             "bytes", 0, "three replica ids, the author, the request");
   const crdt::Delta late = by_second(" !red");
   const double told_late = line.carry(key, late);
   CHECK(line.definitions == 0);
   CHECK(late.after.entries().size() == 3);
-  bench::row("a later one", told_late, "octets", 0, "all of it, names as references");
-  bench::row("a later one without its values", told_late - values_of(late), "octets", 64,
+  bench::row("a later one", told_late, "bytes", 0, "all of it, names as references");
+  bench::row("a later one without its values", told_late - values_of(late), "bytes", 64,
              "Yjs 26, Loro 84, Automerge 129 (without request, author, handled mark)");
-  bench::row("frame and seal around it", around(key, late, 1'000'000), "octets", 26,
+  bench::row("frame and seal around it", around(key, late, 1'000'000), "bytes", 26,
              "as the millionth row of its log");
-  bench::row("as it would be stored", octets(crdt::encode(late)), "octets", 0,
+  bench::row("as it would be stored", size_of(crdt::encode(late)), "bytes", 0,
              "crdt/codec/codec.h");
 }
 
@@ -148,12 +148,12 @@ void costs() {
   bench::row("decode its stored form", bench::microseconds_of(decode_stored), "us", 0, "");
 }
 
-// Octets that `cluster` sent since `from`, an index into effects(), by node.
+// Bytes that `cluster` sent since `from`, an index into effects(), by node.
 std::vector<double> sent_since(const tests::ReplicaCluster& cluster, std::size_t from) {
   std::vector<double> sent(cluster.size());
   for (std::size_t i = from; i < cluster.effects().size(); ++i) {
     const auto& [node, effects] = cluster.effects()[i];
-    for (const node::LinkSend& send : effects.sends) sent[node] += octets(send.bytes);
+    for (const node::LinkSend& send : effects.sends) sent[node] += size_of(send.bytes);
   }
   return sent;
 }
@@ -178,9 +178,9 @@ void on_links() {
   cluster.pass(std::chrono::milliseconds(500));
   cluster.pump();
   const std::vector<double> later = sent_since(cluster, then);
-  bench::row("pushed to each peer", at_once[0] / 2, "octets", 0, "the delta and both records");
-  bench::row("acknowledged by each peer", (at_once[1] + at_once[2]) / 2, "octets", 0, "");
-  bench::row("offered by source, and answered", (later[0] + later[1] + later[2]) / 3, "octets", 0,
+  bench::row("pushed to each peer", at_once[0] / 2, "bytes", 0, "the delta and both records");
+  bench::row("acknowledged by each peer", (at_once[1] + at_once[2]) / 2, "bytes", 0, "");
+  bench::row("offered by source, and answered", (later[0] + later[1] + later[2]) / 3, "bytes", 0,
              "a link, 200 ms later; however many changes there were");
 }
 
@@ -194,8 +194,8 @@ void records() {
                                                       command.signed_at, command.id, result.entry);
   const crdt::Record request =
       node::request_record(channel.self(), 1, {result.reply, result.detail});
-  bench::row("its timeline record", octets(timeline), "octets", 0, "key and value");
-  bench::row("its request record", octets(request), "octets", 0,
+  bench::row("its timeline record", size_of(timeline), "bytes", 0, "key and value");
+  bench::row("its request record", size_of(request), "bytes", 0,
              "key and value, the answer included");
 }
 

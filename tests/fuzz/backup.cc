@@ -17,9 +17,9 @@ using crdt::BytesView;
 // A file of the frames that `plan` lists: a kind and a piece each; the end is the right one.
 Bytes file_of(BytesView plan) {
   Bytes file = "muster backup 1\n";
-  const std::uint64_t rows = fuzz::take_octet(plan);
+  const std::uint64_t rows = fuzz::take_byte(plan);
   while (!plan.empty()) {
-    const auto kind = static_cast<char>(fuzz::take_octet(plan));
+    const auto kind = static_cast<char>(fuzz::take_byte(plan));
     const BytesView piece = fuzz::take_piece(plan);
     file += Bytes(1, kind) + crdt::big_endian(piece.size());
     file += piece;
@@ -39,7 +39,7 @@ FUZZ_TARGET(backup) {
   for (std::string line; lines.next(line);) {
     CHECK(!line.empty() && line.find_first_of("\r\n") == std::string::npos);
   }
-  const bool raw = fuzz::take_octet(bytes) % 4 == 0;
+  const bool raw = fuzz::take_byte(bytes) % 4 == 0;
   const Bytes content = raw ? Bytes(bytes) : file_of(bytes);
   const int file = ::memfd_create("backup", MFD_CLOEXEC);
   CHECK(file >= 0);

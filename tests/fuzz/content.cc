@@ -39,9 +39,9 @@ using namespace std::chrono_literals;
 using crdt::BytesView;
 using nlohmann::json;
 
-constexpr std::size_t kStepsMax = 48;       // A longer input only says the same again.
-constexpr std::size_t kCopiesMax = 40;      // Of one leaf, for as many tasks: a board shows 24.
-constexpr std::size_t kLongOctets = 4'000;  // A task's text has 3,000 characters at most.
+constexpr std::size_t kStepsMax = 48;      // A longer input only says the same again.
+constexpr std::size_t kCopiesMax = 40;     // Of one leaf, for as many tasks: a board shows 24.
+constexpr std::size_t kLongBytes = 4'000;  // A task's text has 3,000 characters at most.
 
 constexpr std::array<std::string_view, 9> kKeys{// '*' stands for a name, here and below.
                                                 "channel/T1/C1",  "board/T1/C1", "cluster/horizon",
@@ -131,9 +131,9 @@ constexpr std::array<std::string_view, 8> kAnswers{// Of Slack's Web API.
                                                    R"({"ok":true})",
                                                    ""};
 
-// As many octets as the first one says.
+// As many bytes as the first one says.
 BytesView take_word(BytesView& bytes) {
-  const BytesView word = bytes.substr(0, fuzz::take_octet(bytes));
+  const BytesView word = bytes.substr(0, fuzz::take_byte(bytes));
   bytes.remove_prefix(word.size());
   return word;
 }
@@ -141,7 +141,7 @@ BytesView take_word(BytesView& bytes) {
 // One of `usual`, or any.
 template <std::size_t kSize>
 std::string_view take_one(BytesView& bytes, const std::array<std::string_view, kSize>& usual) {
-  const std::size_t choice = fuzz::take_octet(bytes) % (kSize + 1);
+  const std::size_t choice = fuzz::take_byte(bytes) % (kSize + 1);
   return choice < kSize ? usual[choice] : take_word(bytes);
 }
 
@@ -156,8 +156,8 @@ class Content {
   }
 
   void step() {
-    const std::size_t node = fuzz::take_octet(bytes_) % 2;
-    switch (fuzz::take_octet(bytes_) % 8) {
+    const std::size_t node = fuzz::take_byte(bytes_) % 2;
+    switch (fuzz::take_byte(bytes_) % 8) {
       case 0:
       case 1:
       case 2:
@@ -170,7 +170,7 @@ class Content {
         return ask_as_operator(node);
       case 6: {
         constexpr std::array<std::chrono::milliseconds, 4> kTimes{1s, 5s, 30s, 90s};
-        return cluster_.pass(kTimes[fuzz::take_octet(bytes_) % kTimes.size()]);
+        return cluster_.pass(kTimes[fuzz::take_byte(bytes_) % kTimes.size()]);
       }
       default:
         cluster_.crash(node);
@@ -202,7 +202,7 @@ class Content {
       CHECK(slack::check_message(call.body));
       board_ = call.body;
     }
-    const int status = fuzz::take_octet(bytes_) % 8 == 7 ? 429 : 200;
+    const int status = fuzz::take_byte(bytes_) % 8 == 7 ? 429 : 200;
     return node::ApiAnswer{call.call, status, 1s, std::string(take_one(bytes_, kAnswers))};
   }
 
@@ -210,12 +210,12 @@ class Content {
 
   // `number`: of the task that it is about, unless the input names another.
   std::string name(BytesView& bytes, std::size_t number) {
-    switch (fuzz::take_octet(bytes) % 4) {
+    switch (fuzz::take_byte(bytes) % 4) {
       case 0:
         return std::string(take_one(bytes, kNames));
       case 3: {  // As long as a path may be, and longer once it is escaped.
-        const std::size_t size = fuzz::take_octet(bytes);
-        return std::string(size, static_cast<char>(fuzz::take_octet(bytes)));
+        const std::size_t size = fuzz::take_byte(bytes);
+        return std::string(size, static_cast<char>(fuzz::take_byte(bytes)));
       }
       default:
         return crdt::to_hex(crdt::big_endian(number));
@@ -234,17 +234,17 @@ class Content {
 
   std::string path(BytesView& bytes, std::size_t number) {
     std::string path(take_one(bytes, kPaths));
-    if (path == "h/*") return crdt::handled_path(request_of_trigger(fuzz::take_octet(bytes) % 16));
+    if (path == "h/*") return crdt::handled_path(request_of_trigger(fuzz::take_byte(bytes) % 16));
     return named(bytes, std::move(path), number);
   }
 
   std::string value(BytesView& bytes) {
-    const std::uint8_t kind = fuzz::take_octet(bytes) % 16;
+    const std::uint8_t kind = fuzz::take_byte(bytes) % 16;
     if (kind == 15) return crdt::big_endian(1);  // The event of a request record below.
     if (kind == 14) {                            // Longer than a task's text may be.
       const BytesView word = take_word(bytes);
       std::string out;
-      while (!word.empty() && out.size() + word.size() <= kLongOctets) out += word;
+      while (!word.empty() && out.size() + word.size() <= kLongBytes) out += word;
       return out;
     }
     if (kind == 13) {
@@ -252,7 +252,7 @@ class Content {
       return std::string(kDeep, '[') + std::string(kDeep, ']');
     }
     if (kind == 12) {
-      const std::uint8_t state = fuzz::take_octet(bytes);
+      const std::uint8_t state = fuzz::take_byte(bytes);
       return encode(slack::chat::Shown{state, state, state % 2 != 0,
                                        std::string(take_one(bytes, kNames)),
                                        std::string(take_word(bytes))});
@@ -274,14 +274,14 @@ class Content {
                                             now + 10'000 * kHour,
                                             std::numeric_limits<std::int64_t>::max(),
                                             std::numeric_limits<std::int64_t>::min()};
-    return {ranks[fuzz::take_octet(bytes) % ranks.size()]};
+    return {ranks[fuzz::take_byte(bytes) % ranks.size()]};
   }
 
   crdt::Leaf leaf(BytesView& bytes, const crdt::Dot& dot, std::size_t number) {
     std::string where = path(bytes, number).substr(0, crdt::kPathBytesMax);
     std::string what = value(bytes);
     const crdt::Rank when = rank(bytes);
-    const std::uint8_t who = fuzz::take_octet(bytes);
+    const std::uint8_t who = fuzz::take_byte(bytes);
     std::string author = who % 4 == 3 ? std::string(take_word(bytes)) : "U" + std::to_string(who);
     author.resize(std::min(author.size(), crdt::kAuthorBytesMax));
     return {
@@ -294,8 +294,8 @@ class Content {
     const std::string key = named(bytes_, std::string(take_one(bytes_, kKeys)), 0);
     crdt::Delta delta;
     std::uint64_t written = 0;
-    for (std::size_t leaves = 1 + fuzz::take_octet(bytes_) % 8; leaves > 0; --leaves) {
-      const std::size_t copies = fuzz::take_octet(bytes_) % 16 == 15 ? kCopiesMax : 1;
+    for (std::size_t leaves = 1 + fuzz::take_byte(bytes_) % 8; leaves > 0; --leaves) {
+      const std::size_t copies = fuzz::take_byte(bytes_) % 16 == 15 ? kCopiesMax : 1;
       const BytesView said = bytes_;
       for (std::size_t number = 0; number < copies; ++number) {
         bytes_ = said;
@@ -307,7 +307,7 @@ class Content {
     crdt::Document document;
     CHECK(document.apply(delta) == crdt::Applied::kApplied);
     std::string lines = node::to_line(key, document);
-    if (fuzz::take_octet(bytes_) % 4 == 3) lines += "," + node::to_line(record(writer, key));
+    if (fuzz::take_byte(bytes_) % 4 == 3) lines += "," + node::to_line(record(writer, key));
     node::HttpRequest import = tests::ReplicaCluster::get("/import");
     import.method = "POST";
     import.body = "{\"lines\":[" + lines + "]}";
@@ -316,7 +316,7 @@ class Content {
 
   crdt::Record record(crdt::ReplicaId writer, const std::string& key) {
     const crdt::WallTime made(std::chrono::microseconds(rank(bytes_).micros));
-    switch (fuzz::take_octet(bytes_) % 3) {
+    switch (fuzz::take_byte(bytes_) % 3) {
       case 0:
         return node::request_record(
             writer, 1, {std::string(take_word(bytes_)), "", {made, crdt::document_id(key)}});
@@ -334,12 +334,12 @@ class Content {
   // Any button of the latest board; one of no board where there is none.
   tests::SignedCommand press() {
     json button = {{"block_id", "0000000000000000"}, {"value", "done 7"}};
-    std::size_t choice = fuzz::take_octet(bytes_);
+    std::size_t choice = fuzz::take_byte(bytes_);
     const json board = json::parse(board_, nullptr, false);
     const json* blocks = slack::member(board, "blocks");
     for (const json& block : blocks == nullptr ? json::array() : *blocks) {
       if (block["type"] != "actions" || choice-- != 0) continue;
-      button = block["elements"][fuzz::take_octet(bytes_) % block["elements"].size()];
+      button = block["elements"][fuzz::take_byte(bytes_) % block["elements"].size()];
       button["block_id"] = block["block_id"];
     }
     const json payload = {
@@ -356,11 +356,11 @@ class Content {
   }
 
   void ask_as_operator(std::size_t node) {
-    const Asked& asked = kAsked[fuzz::take_octet(bytes_) % kAsked.size()];
+    const Asked& asked = kAsked[fuzz::take_byte(bytes_) % kAsked.size()];
     node::HttpRequest request = tests::ReplicaCluster::get(std::string(asked.target));
     request.method = asked.method;
     request.body = asked.body;
-    if (fuzz::take_octet(bytes_) % 4 == 3) request.authorization = "Bearer ann.1";
+    if (fuzz::take_byte(bytes_) % 4 == 3) request.authorization = "Bearer ann.1";
     ask(node, std::move(request));
   }
 

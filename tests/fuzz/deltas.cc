@@ -70,7 +70,7 @@ FUZZ_TARGET(deltas) {
     const auto again = decode(crdt::encode(*decoded));
     CHECK(again && *again == *decoded);
   };
-  switch (fuzz::take_octet(bytes) % 6) {
+  switch (fuzz::take_byte(bytes) % 6) {
     case 0:
       if (const auto delta = crdt::decode_delta(bytes)) {
         comes_back(delta, crdt::decode_delta);

@@ -1,6 +1,6 @@
 // The handshake, and what a link carries after it.
 //
-// Raw octets for either end; and an honest stream that somebody cuts anywhere and changes.
+// Raw bytes for either end; and an honest stream that somebody cuts anywhere and changes.
 #include <algorithm>
 
 #include "tests/fuzz/target.h"
@@ -19,7 +19,7 @@ void expect_dead(SecureChannel& channel) {
   CHECK(!channel.established());
 }
 
-// Octets that no peer sent can never establish a link.
+// Bytes that no peer sent can never establish a link.
 void feed_raw(Role role, BytesView bytes) {
   SecureChannel channel = gossip::make_channel(role);
   static_cast<void>(channel.start());
@@ -36,12 +36,12 @@ void feed_raw(Role role, BytesView bytes) {
 bool carry(BytesView stream, SecureChannel& to, BytesView& plan, gossip::Received& got,
            bool& changed) {
   while (!stream.empty()) {
-    const std::size_t size = std::max<std::size_t>(1, fuzz::take_octet(plan));
+    const std::size_t size = std::max<std::size_t>(1, fuzz::take_byte(plan));
     Bytes piece(stream.substr(0, plan.empty() ? stream.size() : size));
     stream.remove_prefix(piece.size());
-    const std::uint8_t change = fuzz::take_octet(plan);
+    const std::uint8_t change = fuzz::take_byte(plan);
     if (change >= 0xf0) {  // Seldom, so that most streams get somewhere.
-      piece[fuzz::take_octet(plan) % piece.size()] ^= static_cast<char>(1 << (change % 8));
+      piece[fuzz::take_byte(plan) % piece.size()] ^= static_cast<char>(1 << (change % 8));
       changed = true;
     }
     auto received = to.receive(piece);
@@ -64,7 +64,7 @@ void feed_changed(BytesView plan) {
   // A length that was changed may make an end wait for more; nothing else may pass.
   if (!shaken || !pair.responder.established()) return CHECK(changed);
   CHECK(!changed);
-  const std::size_t long_frame = fuzz::take_octet(plan) >= 0xf0 ? 70'000 : 7;  // Of two messages.
+  const std::size_t long_frame = fuzz::take_byte(plan) >= 0xf0 ? 70'000 : 7;  // Of two messages.
   const Bytes frames[] = {Bytes(fuzz::take_piece(plan)), Bytes(long_frame, 'x'), Bytes()};
   Bytes stream;
   for (const Bytes& frame : frames) stream += pair.initiator.seal(frame);
@@ -81,7 +81,7 @@ void feed_changed(BytesView plan) {
 }  // namespace
 
 FUZZ_TARGET(handshake) {
-  switch (fuzz::take_octet(bytes) % 3) {
+  switch (fuzz::take_byte(bytes) % 3) {
     case 0:
       return feed_raw(Role::kInitiator, bytes);
     case 1:

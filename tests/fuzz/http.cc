@@ -42,6 +42,6 @@ std::vector<node::HttpRequest> requests_in(crdt::BytesView bytes, std::size_t pi
 }  // namespace
 
 FUZZ_TARGET(http) {
-  const std::size_t piece = 1 + fuzz::take_octet(bytes);
+  const std::size_t piece = 1 + fuzz::take_byte(bytes);
   CHECK(requests_in(bytes, kBufferBytes) == requests_in(bytes, piece));
 }

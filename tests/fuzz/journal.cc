@@ -15,7 +15,7 @@ FUZZ_TARGET(journal) {
   const node::Journal::Place begin = journal.begin();
   node::Journal::Place next = begin;
   while (!bytes.empty() && next.seq < begin.seq + rows.pages()) {
-    const std::uint8_t kind = fuzz::take_octet(bytes);
+    const std::uint8_t kind = fuzz::take_byte(bytes);
     const crdt::BytesView piece = fuzz::take_piece(bytes);
     crdt::Bytes page =
         crdt::big_endian(next.identity) + crdt::big_endian(next.seq) + crdt::big_endian(next.chain);

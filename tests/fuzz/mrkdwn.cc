@@ -6,7 +6,7 @@
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(mrkdwn) {
-  const std::size_t room = 1 + fuzz::take_octet(bytes);
+  const std::size_t room = 1 + fuzz::take_byte(bytes);
   CHECK(slack::unescape(slack::escape(bytes)) == bytes);
   const std::string plain = slack::plain_text(bytes);
   CHECK(slack::escape(plain).find_first_of("<>") == std::string::npos);

@@ -6,7 +6,7 @@
 #include "tests/support/gossip/hostile_peer.h"
 
 FUZZ_TARGET(peer) {
-  const bool introduced = fuzz::take_octet(bytes) % 8 != 0;
+  const bool introduced = fuzz::take_byte(bytes) % 8 != 0;
   test::LonePeer victim({test::hostile_config(1, "liar")});
   victim.write("k", "title", "its own");
   const auto before = victim.data();

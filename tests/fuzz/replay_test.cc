@@ -18,7 +18,7 @@ fs::path corpus_of(const std::string& name) {
   return fs::path(tests::source_dir()) / "tests/fuzz/corpus" / name;
 }
 
-crdt::Bytes octets_of(const fs::path& file) {
+crdt::Bytes bytes_of(const fs::path& file) {
   std::ifstream in(file, std::ios::binary);
   return {std::istreambuf_iterator<char>(in), {}};
 }
@@ -40,7 +40,7 @@ TEST_P(FuzzReplay, NothingThatWasFoundBreaksItAgain) {
   for (const auto& entry : fs::directory_iterator(corpus_of(GetParam()))) {
     // A failed CHECK ends the program: the last file named is the one.
     if (!testing::GTEST_FLAG(brief)) std::printf("%s\n", entry.path().c_str());
-    target(octets_of(entry.path()));
+    target(bytes_of(entry.path()));
   }
 }
 

@@ -31,9 +31,9 @@ FUZZ_TARGET(slack) {
   host.context().clock.wall = kNow;
   crdt::Document document;
   for (std::uint64_t event = 1; !bytes.empty(); ++event) {
-    const std::uint8_t kind = fuzz::take_octet(bytes);
+    const std::uint8_t kind = fuzz::take_byte(bytes);
     crdt::Bytes body;
-    // Most octets go where most meaning is: into the text of a command.
+    // Most bytes go where most meaning is: into the text of a command.
     if (kind % 4 == 0) {
       body = "team_id=T1&channel_id=C1&user_id=U1&user_name=ann&command=%2Fir&api_app_id=A1&text=";
       body += crdt::Bytes(fuzz::take_piece(bytes)) + "&trigger_id=" + std::to_string(event);

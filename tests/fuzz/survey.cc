@@ -56,6 +56,6 @@ void read_document(BytesView bytes) {
 }  // namespace
 
 FUZZ_TARGET(survey) {
-  if (fuzz::take_octet(bytes) % 2 == 0) return read_names(bytes);
+  if (fuzz::take_byte(bytes) % 2 == 0) return read_names(bytes);
   read_document(bytes);
 }

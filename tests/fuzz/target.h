@@ -1,9 +1,9 @@
-// FUZZ_TARGET: a function that any octets may be handed to. Under clang it is the entry of a
+// FUZZ_TARGET: a function that any bytes may be handed to. Under clang it is the entry of a
 // libFuzzer program of its own (./run fuzz NAME); in every other build it is one of targets(), and
 // tests/fuzz/replay_test.cc replays its corpus, so that what was found once stays mended.
 //
 // Shape    FUZZ_TARGET(name) { ... } over `crdt::BytesView bytes`. What must hold is a CHECK.
-// Laws     the same octets do the same: no clock, no random device, nothing kept between two calls.
+// Laws     the same bytes do the same: no clock, no random device, nothing kept between two calls.
 #pragma once
 
 #include <cstddef>
@@ -28,18 +28,18 @@ struct Registered {
   Registered(const char* name, Target target) { targets().emplace(name, target); }
 };
 
-// Takes the first octet off; 0 where there is none.
-inline std::uint8_t take_octet(crdt::BytesView& bytes) {
+// Takes the first byte off; 0 where there is none.
+inline std::uint8_t take_byte(crdt::BytesView& bytes) {
   if (bytes.empty()) return 0;
-  const auto octet = static_cast<std::uint8_t>(bytes.front());
+  const auto byte = static_cast<std::uint8_t>(bytes.front());
   bytes.remove_prefix(1);
-  return octet;
+  return byte;
 }
 
-// Takes a piece off: a length of two octets, and as much of that as there is.
+// Takes a piece off: a length of two bytes, and as much of that as there is.
 inline crdt::BytesView take_piece(crdt::BytesView& bytes) {
-  const std::size_t high = take_octet(bytes);
-  const crdt::BytesView piece = bytes.substr(0, high * 256 + take_octet(bytes));
+  const std::size_t high = take_byte(bytes);
+  const crdt::BytesView piece = bytes.substr(0, high * 256 + take_byte(bytes));
   bytes.remove_prefix(piece.size());
   return piece;
 }

@@ -31,7 +31,7 @@ void read_token(std::string_view text) {
 }  // namespace
 
 FUZZ_TARGET(tokens) {
-  switch (fuzz::take_octet(bytes) % 5) {
+  switch (fuzz::take_byte(bytes) % 5) {
     case 0:
       return read_token(bytes);
     case 1:

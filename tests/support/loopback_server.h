@@ -34,7 +34,7 @@ class LoopbackServer {
 
 void write_all(int socket, std::string_view bytes);
 
-// What comes until `size` octets are there, or the end. "RST" replaces all of it on a reset.
+// What comes until `size` bytes are there, or the end. "RST" replaces all of it on a reset.
 [[nodiscard]] std::string read_some(int socket, std::size_t size);
 
 // What comes until `end` is there.

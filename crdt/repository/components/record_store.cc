@@ -26,7 +26,7 @@ bool RecordStore::insert(Transaction& txn, const Record& record) {
     before = record_hash(record.key, *held);
   }
   ByteWriter value;
-  value.reserve(record.value.size() + kChecksumBytes).octets(record.value);
+  value.reserve(record.value.size() + kChecksumBytes).bytes(record.value);
   txn.put(row, seal_value(value.take()));
   digest_.update(row, before, record_hash(record.key, record.value));
   if (digest_.counted()) expiry_.include_in_oldest(record.key, record.value);

@@ -23,7 +23,7 @@ class AnswerReader {
 
   enum class State { kMore, kDone, kBroken };
 
-  // REQUIRES the answer is neither done nor broken. Octets behind its end make it broken: nobody
+  // REQUIRES the answer is neither done nor broken. Bytes behind its end make it broken: nobody
   // asked for them.
   State put(std::string_view bytes);
 

@@ -1,7 +1,7 @@
 // Latencies: how long each request took, and what that says.
 //
 // Shape    every sample is kept: a percentile is one that was measured, not the edge of a bucket.
-// Size     8 octets a sample; room is made before the clock starts, so that adding never allocates.
+// Size     8 bytes a sample; room is made before the clock starts, so that adding never allocates.
 // Units    microseconds inside, milliseconds outside.
 #pragma once
 

@@ -1,10 +1,10 @@
 // SignedRequests: many signed HTTP requests, ready to be sent.
 //
-// Shape    what all have in common is kept once; each has the rest as one run of octets, so that a
+// Shape    what all have in common is kept once; each has the rest as one run of bytes, so that a
 //          request is sent as two pieces and nothing is formatted while the clock runs.
 // Units    each is signed as of the second in which it is expected to be sent, as Slack's are; a
 //          server takes it for five minutes before and after (slack/inbound/signature.h).
-// Size     about 500 octets a request, and no more of them than fit into kBytesMax.
+// Size     about 500 bytes a request, and no more of them than fit into kBytesMax.
 #pragma once
 
 #include <cstdint>

@@ -19,8 +19,8 @@
 namespace node::bench {
 namespace {
 
-constexpr std::uint64_t kCommitChannels = 1'000;                // Some megabytes a commit.
-constexpr std::size_t kSealOctets = 2 + 1 + gossip::kTagBytes;  // The length, the kind and the tag.
+constexpr std::uint64_t kCommitChannels = 1'000;               // Some megabytes a commit.
+constexpr std::size_t kSealBytes = 2 + 1 + gossip::kTagBytes;  // The length, the kind and the tag.
 
 std::string channel_of(std::uint64_t index) {
   const std::string digits = std::to_string(100'000'000 + index);
@@ -94,7 +94,7 @@ crdt::Result<void> fill_store(const BenchStore& store, std::uint64_t channels,
 
 crdt::Result<std::uint64_t> change_store(const BenchStore& store, std::uint64_t channels,
                                          std::uint64_t count, std::uint64_t round) {
-  std::uint64_t octets = 0;
+  std::uint64_t bytes = 0;
   const auto body = [&](crdt::Transaction& txn) -> crdt::Result<void> {
     crdt::Repository repository;
     repository.use(txn);
@@ -118,13 +118,13 @@ crdt::Result<std::uint64_t> change_store(const BenchStore& store, std::uint64_t 
       if (!applied) return applied.error();
       const crdt::Fragment brings = repository.document(key).value()->fragment(before);
       const gossip::FragmentPart part{key, 0, true, crdt::encode(brings)};
-      octets += gossip::encode(gossip::Message(part)).size();
+      bytes += gossip::encode(gossip::Message(part)).size();
     }
-    octets += (octets / gossip::Peer::kAnswersABatch + 1) * kSealOctets;  // Of as many frames.
+    bytes += (bytes / gossip::Peer::kAnswersABatch + 1) * kSealBytes;  // Of as many frames.
     return {};
   };
   if (const auto done = change(store, body); !done) return done.error();
-  return octets;
+  return bytes;
 }
 
 crdt::Result<void> erase_cursors(const BenchStore& store) {

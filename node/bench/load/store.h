@@ -26,7 +26,7 @@ inline constexpr std::uint64_t kFilledTasks = 12;
     const std::function<void(std::uint64_t done)>& on_progress);
 
 // Changes a task in each of `count` filled channels, spread over all of them; `round` numbers such
-// calls. Returns the octets of the sealed messages that bring just that.
+// calls. Returns the bytes of the sealed messages that bring just that.
 [[nodiscard]] crdt::Result<std::uint64_t> change_store(const BenchStore& store,
                                                        std::uint64_t channels, std::uint64_t count,
                                                        std::uint64_t round);

@@ -127,12 +127,12 @@ crdt::Result<gossip::TokenId> id_of(const std::string& text, const Json& roster)
     found = id;
   }
   gossip::TokenId id;
-  const crdt::Bytes octets = crdt::from_hex(found);
-  if (octets.size() != id.size()) {
+  const crdt::Bytes bytes = crdt::from_hex(found);
+  if (bytes.size() != id.size()) {
     return crdt::Error(
         "no unused token has this id; give the whole token, or an id from muster peers list");
   }
-  std::copy(octets.begin(), octets.end(), id.begin());
+  std::copy(bytes.begin(), bytes.end(), id.begin());
   return id;
 }
 

@@ -58,7 +58,7 @@ char* LineInput::prompt_of(EditLine* editor) {
   return self->prompt_.data();
 }
 
-// One character, however many octets it has. 0 is the end.
+// One character, however many bytes it has. 0 is the end.
 int LineInput::read_key(EditLine* editor, wchar_t* key) {
   LineInput* self = nullptr;
   el_get(editor, EL_CLIENTDATA, &self);
@@ -68,9 +68,9 @@ int LineInput::read_key(EditLine* editor, wchar_t* key) {
     while (!self->wait(true, -1)) {
       if (self->interrupted_) return 0;
     }
-    char octet = 0;
-    if (::read(STDIN_FILENO, &octet, 1) != 1) return 0;
-    used = std::mbrtowc(key, &octet, 1, &state);
+    char byte = 0;
+    if (::read(STDIN_FILENO, &byte, 1) != 1) return 0;
+    used = std::mbrtowc(key, &byte, 1, &state);
     if (used == static_cast<std::size_t>(-1)) *key = L'\uFFFD';
   }
   return 1;

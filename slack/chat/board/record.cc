@@ -61,17 +61,17 @@ std::optional<BoardFailure> decode_failure(const crdt::Leaf& leaf) {
 crdt::Bytes encode(const Shown& shown) {
   const std::string_view trouble = std::string_view(shown.trouble).substr(0, kTroubleBytesMax);
   crdt::ByteWriter out;
-  out.octet(kForm).number(shown.version).number(shown.hash).octet(shown.split ? 1 : 0);
+  out.byte(kForm).number(shown.version).number(shown.hash).byte(shown.split ? 1 : 0);
   return out.short_run(shown.ts).short_run(trouble).take();
 }
 
 std::optional<Shown> decode_shown(crdt::BytesView bytes) {
   crdt::ByteReader in(bytes);
-  if (in.octet() != kForm) return std::nullopt;
+  if (in.byte() != kForm) return std::nullopt;
   Shown shown;
   shown.version = in.number();
   shown.hash = in.number();
-  shown.split = in.octet() != 0;
+  shown.split = in.byte() != 0;
   shown.ts = in.short_run();
   shown.trouble = in.short_run();
   return in.at_end() ? std::optional(std::move(shown)) : std::nullopt;

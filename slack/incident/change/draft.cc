@@ -151,7 +151,7 @@ bool Draft::add_task(const std::string& id, const std::string& markup, std::stri
 bool Draft::has_room(std::string_view value, bool grows) {
   if (value.size() > kMarkupBytesMax) {
     refuse({"That text is too long. Please shorten it."});
-  } else if (grows && document().octets() > crdt::Document::kOctetsMax / 2) {
+  } else if (grows && document().estimated_size() > crdt::Document::kBytesMax / 2) {
     refuse({"This channel has as many tasks as it can hold. Please continue in another one."});
   }
   return !refusal_;

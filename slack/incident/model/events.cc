@@ -110,7 +110,7 @@ CausalOrder order_after(const crdt::Document& document, crdt::WallTime time) {
 
 crdt::Record activity_record(std::string_view document_key, const Activity& activity) {
   crdt::ByteWriter out;
-  out.reserve(192).octet(kActivityForm).number(activity.request.high).number(activity.request.low);
+  out.reserve(192).byte(kActivityForm).number(activity.request.high).number(activity.request.low);
   pack_into(out, activity.time);
   out.short_run(activity.actor).varint(activity.order.second).varint(activity.order.clock);
   out.varint(activity.undoes.high).varint(activity.undoes.low).varint(activity.events.size());

@@ -96,7 +96,7 @@ std::string encode(const Entry& entry) {
 
 crdt::Result<Entry> decode_entry(std::string_view bytes) {
   ByteReader in(bytes);
-  if (in.octet() != kEntry) return crdt::Error("not a timeline entry");
+  if (in.byte() != kEntry) return crdt::Error("not a timeline entry");
   Entry entry;
   entry.request = read_request(in);
   const auto micros = static_cast<std::int64_t>(in.number());
@@ -129,7 +129,7 @@ std::string encode(const Detail& detail) {
 
 crdt::Result<Detail> decode_detail(std::string_view bytes) {
   ByteReader in(bytes);
-  if (in.octet() != kDetail) return crdt::Error("not a timeline detail");
+  if (in.byte() != kDetail) return crdt::Error("not a timeline detail");
   Detail detail;
   detail.request = read_request(in);
   detail.replica.value = in.number();

@@ -5,7 +5,7 @@
 //          Detail  what one replica did about it: paths, old and new values, dots. Peers that
 //                  handle a request in different states make different details, so no fold counts
 //                  them.
-//          The first octet says which form of which record follows, so a later form, or another
+//          The first byte says which form of which record follows, so a later form, or another
 //          feature's record, takes a number of its own; then numbers and runs
 //          (crdt/base/byte_io.h), in the order of the fields below. What follows the last one is
 //          left to later forms.

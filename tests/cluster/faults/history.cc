@@ -7,14 +7,14 @@
 namespace tests {
 namespace {
 
-bool is_word_octet(char c) {
+bool is_word_byte(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
 }
 
 // "3b" of "🔵 #3b job-00042 · !red".
 std::string label_after(std::string_view line, std::size_t hash) {
   std::size_t end = hash + 1;
-  while (end < line.size() && is_word_octet(line[end])) ++end;
+  while (end < line.size() && is_word_byte(line[end])) ++end;
   return std::string(line.substr(hash + 1, end - hash - 1));
 }
 
@@ -70,7 +70,7 @@ std::optional<Moment> TypedCommand::done_by() const {
 bool ShownTask::shows(std::string_view mark) const {
   for (std::size_t at = text.find(mark); at != std::string::npos; at = text.find(mark, at + 1)) {
     const std::size_t end = at + mark.size();
-    if (end == text.size() || !is_word_octet(text[end])) return true;
+    if (end == text.size() || !is_word_byte(text[end])) return true;
   }
   return false;
 }

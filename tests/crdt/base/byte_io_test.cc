@@ -49,7 +49,7 @@ TEST(ByteIo, BytesLeftOverAreNotTheEnd) {
 
 // --- varints ---
 
-TEST(ByteIo, AShortRunSpendsOneOctetOnItsLength) {
+TEST(ByteIo, AShortRunSpendsOneByteOnItsLength) {
   const Bytes bytes = ByteWriter().short_run("").short_run("abc").take();
   EXPECT_EQ(bytes.size(), 5u);
   ByteReader in(bytes);
@@ -70,7 +70,7 @@ RC_GTEST_PROP(ByteIo, EveryVarintComesBackAsItWas, (std::uint64_t number)) {
   RC_ASSERT(crdt::unzigzag(crdt::zigzag(number)) == number);
 }
 
-TEST(ByteIo, AVarintTakesAnOctetForEverySevenBits) {
+TEST(ByteIo, AVarintTakesAByteForEverySevenBits) {
   const auto size = [](std::uint64_t number) { return ByteWriter().varint(number).take().size(); };
   EXPECT_EQ(size(0), 1u);
   EXPECT_EQ(size(127), 1u);

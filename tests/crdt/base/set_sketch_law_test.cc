@@ -37,7 +37,7 @@ Sets draw_sets(crdt::Rng& rng, std::size_t common, std::size_t theirs, std::size
 
 struct Cost {
   std::size_t symbols = 0;
-  std::size_t octets = 0;
+  std::size_t bytes = 0;
 };
 
 // Through the wire, some symbols at a time; what is found must be the difference.
@@ -47,7 +47,7 @@ Cost expect_told_apart(const Sets& sets, std::size_t symbols_at_a_time, SymbolFo
   Cost cost;
   while (!decoder.done()) {
     const crdt::Bytes bytes = encode(source.next(symbols_at_a_time), form);
-    cost.octets += bytes.size();
+    cost.bytes += bytes.size();
     const auto symbols = crdt::decode_symbols(bytes, form);
     EXPECT_TRUE(symbols);
     decoder.take(*symbols);
@@ -91,7 +91,7 @@ TEST_P(SetSketchForms, AHundredOfAHundredThousandDifferingDocumentsCostAFewKilob
   for (int round = 0; round < 5; ++round) {
     const Cost cost = expect_told_apart(draw_sets(rng, 99'900, 100, 100), 16, GetParam());
     EXPECT_LT(cost.symbols, 400u);  // Two for each item would be 400.
-    most = std::max(most, cost.octets);
+    most = std::max(most, cost.bytes);
   }
   EXPECT_LE(most, GetParam() == SymbolForm::kBare ? 3'200u : 6'000u);
   RecordProperty("octets_most", static_cast<int>(most));

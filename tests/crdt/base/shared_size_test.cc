@@ -7,7 +7,7 @@
 
 namespace {
 
-RC_GTEST_PROP(SharedSize, EndsAtTheFirstOctetThatDiffers,
+RC_GTEST_PROP(SharedSize, EndsAtTheFirstByteThatDiffers,
               (const std::string& common, const std::string& a, const std::string& b)) {
   const std::string left = common + a;
   const std::string right = common + b;

@@ -95,9 +95,9 @@ TEST(Codec, RefusesEveryTruncation) {
   }
 }
 
-// What a changed octet leaves decodable must still keep every rule: encoding it again shows none
+// What a changed byte leaves decodable must still keep every rule: encoding it again shows none
 // lost.
-TEST(Codec, SurvivesEveryChangedOctet) {
+TEST(Codec, SurvivesEveryChangedByte) {
   const Bytes encoded = crdt::encode(sample_delta());
   std::size_t refused = 0;
   for (std::size_t i = 0; i < encoded.size(); ++i) {
@@ -115,11 +115,11 @@ TEST(Codec, SurvivesEveryChangedOctet) {
   EXPECT_GT(refused, encoded.size() * 20);
 }
 
-TEST(CodecLaw, RandomOctetsNeverDoMoreThanFail) {
+TEST(CodecLaw, RandomBytesNeverDoMoreThanFail) {
   EXPECT_EQ(counterexample(kShrinkingCases,
                            [] {
-                             const auto octets = *rc::gen::arbitrary<std::vector<std::uint8_t>>();
-                             Bytes bytes(octets.begin(), octets.end());
+                             const auto raw = *rc::gen::arbitrary<std::vector<std::uint8_t>>();
+                             Bytes bytes(raw.begin(), raw.end());
                              bytes.resize(bytes.size() / 8 * 8);
                              (void)crdt::decode_delta(bytes);
                              (void)crdt::decode_fragment(bytes);
@@ -225,8 +225,8 @@ Bytes forged(const std::function<void(typename Root::Builder)>& fill) {
   capnp::MallocMessageBuilder message(100'000);
   fill(message.initRoot<Root>());
   const auto words = capnp::messageToFlatArray(message);
-  const auto octets = words.asBytes();
-  return Bytes(reinterpret_cast<const char*>(octets.begin()), octets.size());
+  const auto bytes = words.asBytes();
+  return Bytes(reinterpret_cast<const char*>(bytes.begin()), bytes.size());
 }
 
 TEST(Codec, RefusesNamesThatDoNotAscendOrAreNobodys) {
@@ -281,7 +281,7 @@ TEST(Codec, RefusesAMessageThatIsMadeLargeByOverlappingPointers) {
   // end. The leaves lie five words apart, so the same list is five words nearer for each next leaf.
   std::vector<std::uint64_t> words(bytes.size() / 8);
   std::memcpy(words.data(), bytes.data(), bytes.size());
-  const std::uint64_t length = crdt::kValueBytesMax << 3 | 2;  // Octets, as a pointer counts them.
+  const std::uint64_t length = crdt::kValueBytesMax << 3 | 2;  // Bytes, as a pointer counts them.
   const auto first = std::find_if(words.begin(), words.end(), [&](std::uint64_t word) {
     return word >> 32 == length && (word & 3) == 1;
   });
@@ -356,7 +356,7 @@ TEST(StoredLeaves, LeavesThatNoDocumentHoldsAreRefused) {
   EXPECT_FALSE(accepted(one));
 }
 
-TEST(StoredLeaves, AChangedOctetNeverDoesMoreThanFailOrChangeOneLeaf) {
+TEST(StoredLeaves, AChangedByteNeverDoesMoreThanFailOrChangeOneLeaf) {
   const Bytes encoded = crdt::encode_leaves(std::vector{leaf({kA, 1}), leaf({kB, 300}, "p/q")});
   for (std::size_t i = 0; i < encoded.size(); ++i) {
     for (int change = 1; change < 256; ++change) {

@@ -39,7 +39,7 @@ struct Line {
   crdt::Result<Delta> read(const Bytes& bytes) {
     ByteReader in(bytes);
     auto delta = crdt::read_compact(in, heard);
-    if (delta && !in.at_end()) return crdt::Error("octets are left over");
+    if (delta && !in.at_end()) return crdt::Error("bytes are left over");
     return delta;
   }
   crdt::Result<Delta> carry(const Delta& delta) { return read(written(delta)); }
@@ -68,7 +68,7 @@ TEST(CompactDelta, ComesBackAsItWas) {
   EXPECT_EQ(line.carry(status_change(9)).value(), status_change(9));
 }
 
-TEST(CompactDelta, OnALinkThatKnowsItsNamesTakesAFewDozenOctetsAndItsValues) {
+TEST(CompactDelta, OnALinkThatKnowsItsNamesTakesAFewDozenBytesAndItsValues) {
   Line line;
   static_cast<void>(line.written(status_change(100)));
   EXPECT_LE(line.written(status_change(102)).size(), 44 + 4 + 8u);
@@ -227,7 +227,7 @@ TEST(CompactDelta, EveryTruncationIsRefused) {
   }
 }
 
-TEST(CompactDelta, EveryChangedOctetIsRefusedOrStillLawful) {
+TEST(CompactDelta, EveryChangedByteIsRefusedOrStillLawful) {
   Line line;
   const Bytes whole = line.written(status_change(9));
   std::size_t refused = 0;
@@ -265,28 +265,28 @@ TEST(CompactDeltaLaw, MutationsOfAnyDeltaAreRefusedOrStillLawful) {
   }
 }
 
-TEST(CompactDeltaLaw, RandomOctetsAreRefusedOrLawful) {
+TEST(CompactDeltaLaw, RandomBytesAreRefusedOrLawful) {
   EXPECT_EQ(counterexample(kShrinkingCases,
                            [] {
-                             const auto octets = *rc::gen::arbitrary<std::vector<std::uint8_t>>();
+                             const auto bytes = *rc::gen::arbitrary<std::vector<std::uint8_t>>();
                              Line line;
                              static_cast<void>(line.written(status_change(9)));
-                             expect_lawful(line.read(Bytes(octets.begin(), octets.end())));
+                             expect_lawful(line.read(Bytes(bytes.begin(), bytes.end())));
                            }),
             "");
 }
 
-// A delta with one replica, one leaf and nothing else, from its octets: what a liar writes by hand.
+// A delta with one replica, one leaf and nothing else, from its bytes: what a liar writes by hand.
 Bytes by_hand(const Bytes& replica, std::uint64_t after, std::uint64_t rise, const Bytes& leaf) {
   return ByteWriter()
       .varint(1)
       .varint(2 * replica.size())
-      .octets(replica)
+      .bytes(replica)
       .varint(after)
       .varint(rise)
       .varint(0)
       .varint(1)
-      .octets(leaf)
+      .bytes(leaf)
       .take();
 }
 
@@ -295,18 +295,18 @@ constexpr char kNextDot = 1;
 Bytes leaf_by_hand(char flags, const Bytes& author, const Bytes& group, const Bytes& rest,
                    const Bytes& value) {
   return ByteWriter()
-      .octets(Bytes(1, flags))
+      .bytes(Bytes(1, flags))
       .number(1)
       .number(2)
       .varint(2 * author.size())
-      .octets(author)
+      .bytes(author)
       .varint(2 * group.size())
-      .octets(group)
+      .bytes(group)
       .varint(2 * rest.size())
-      .octets(rest)
+      .bytes(rest)
       .varint(0)
       .varint(value.size())
-      .octets(value)
+      .bytes(value)
       .take();
 }
 
@@ -316,7 +316,7 @@ TEST(CompactDelta, EachBoundHoldsForTheLastThatPassesAndTheFirstThatDoesNot) {
   const auto taken = [&](const Bytes& bytes) { return line.read(bytes).has_value(); };
   const Bytes good = leaf_by_hand(kNextDot, "U1", "t/1/", "text", "v");
   EXPECT_TRUE(taken(by_hand(id, 3, 1, good)));
-  EXPECT_FALSE(taken(by_hand(id.substr(1), 3, 1, good)));         // An id of seven octets,
+  EXPECT_FALSE(taken(by_hand(id.substr(1), 3, 1, good)));         // An id of seven bytes,
   EXPECT_FALSE(taken(by_hand(id + "x", 3, 1, good)));             // of nine,
   EXPECT_FALSE(taken(by_hand(crdt::big_endian(0), 3, 1, good)));  // and nobody's.
   EXPECT_FALSE(taken(by_hand(id, 3, 0, good)));                   // Written past `advance`.
@@ -346,15 +346,15 @@ TEST(CompactDelta, AReferenceToWhatWasNeverToldIsRefused) {
 // A name that was told as one thing may be used as another, and is judged there.
 TEST(CompactDelta, AnAuthorIsNoReplicaId) {
   Line line;
-  ASSERT_TRUE(line.heard.define(ByteWriter().varint(0).varint(2).octets("U1").take()));
+  ASSERT_TRUE(line.heard.define(ByteWriter().varint(0).varint(2).bytes("U1").take()));
   const Bytes bytes =
       ByteWriter().varint(1).varint(2 * 0 + 1).varint(3).varint(1).varint(0).varint(0).take();
   EXPECT_FALSE(line.read(bytes));
 }
 
-TEST(CompactDelta, CountsThatTheOctetsCannotHoldAreRefusedBeforeAnythingIsRead) {
+TEST(CompactDelta, CountsThatTheBytesCannotHoldAreRefusedBeforeAnythingIsRead) {
   Line line;
-  EXPECT_FALSE(line.read(ByteWriter().varint(crdt::kReplicasMax).octets("abc").take()));
+  EXPECT_FALSE(line.read(ByteWriter().varint(crdt::kReplicasMax).bytes("abc").take()));
   EXPECT_FALSE(line.read(ByteWriter().varint(0).varint(crdt::kLeavesMax).take()));
   EXPECT_FALSE(line.read(ByteWriter().varint(0).varint(0).varint(~std::uint64_t{0}).take()));
 }

@@ -9,7 +9,7 @@ namespace {
 using crdt::ByteReader;
 using crdt::Bytes;
 using crdt::ByteWriter;
-using crdt::kNameOctetsMax;
+using crdt::kNameBytesMax;
 using crdt::kNameSlots;
 
 class CompactNames : public testing::Test {
@@ -77,15 +77,15 @@ TEST_F(CompactNames, ASlotThatChangedHandsIsToldAgain) {
 }
 
 TEST_F(CompactNames, VeryLongAndVeryShortNamesAreSpeltOut) {
-  EXPECT_FALSE(carry({std::string(kNameOctetsMax, 'x')}).empty());
-  EXPECT_TRUE(carry({std::string(kNameOctetsMax + 1, 'x')}).empty());
+  EXPECT_FALSE(carry({std::string(kNameBytesMax, 'x')}).empty());
+  EXPECT_TRUE(carry({std::string(kNameBytesMax + 1, 'x')}).empty());
   EXPECT_TRUE(carry({"", "x"}).empty());
 }
 
 // --- definitions that nobody honest sends ---
 
 Bytes definition(std::uint64_t slot, const Bytes& name) {
-  return ByteWriter().varint(slot).varint(name.size()).octets(name).take();
+  return ByteWriter().varint(slot).varint(name.size()).bytes(name).take();
 }
 
 TEST_F(CompactNames, ATableNeverGrowsPastItsSlots) {
@@ -95,8 +95,8 @@ TEST_F(CompactNames, ATableNeverGrowsPastItsSlots) {
 }
 
 TEST_F(CompactNames, NamesOutsideTheirBoundsAreRefused) {
-  EXPECT_TRUE(heard.define(definition(0, Bytes(kNameOctetsMax, 'x'))));
-  EXPECT_FALSE(heard.define(definition(0, Bytes(kNameOctetsMax + 1, 'x'))));
+  EXPECT_TRUE(heard.define(definition(0, Bytes(kNameBytesMax, 'x'))));
+  EXPECT_FALSE(heard.define(definition(0, Bytes(kNameBytesMax + 1, 'x'))));
   EXPECT_FALSE(heard.define(definition(0, "x")));
   EXPECT_FALSE(heard.define(definition(0, "")));
 }

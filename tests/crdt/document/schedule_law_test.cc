@@ -10,7 +10,7 @@
 namespace tests {
 namespace {
 
-constexpr std::size_t kScriptOctets = 160;  // What an average schedule decides.
+constexpr std::size_t kScriptBytes = 160;  // What an average schedule decides.
 
 class ScheduleLaw : public testing::TestWithParam<const Subject*> {};
 
@@ -21,7 +21,7 @@ TEST_P(ScheduleLaw, HoldsInEveryShrinkableSchedule) {
   EXPECT_EQ(counterexample(kShrinkingCases,
                            [&] {
                              const auto script = *rc::gen::container<std::vector<std::uint8_t>>(
-                                 kScriptOctets, rc::gen::arbitrary<std::uint8_t>());
+                                 kScriptBytes, rc::gen::arbitrary<std::uint8_t>());
                              ScriptedChoices choices(script);
                              run_schedule(subject, choices);
                            }),

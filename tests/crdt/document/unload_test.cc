@@ -195,7 +195,7 @@ RC_GTEST_PROP(Unload, NeverChangesWhatADocumentDoes, ()) {
     const std::uint32_t number = *rc::gen::inRange(0, 4);
     RC_ASSERT(numbered_groups(backed.document, number) == numbered_groups(whole.document, number));
     RC_ASSERT(backed.document.leaf_sum() == whole.document.leaf_sum());
-    RC_ASSERT(backed.document.octets() == whole.document.octets());
+    RC_ASSERT(backed.document.estimated_size() == whole.document.estimated_size());
     RC_ASSERT(crdt::last_handled(backed.document) == crdt::last_handled(whole.document));
   }
   backed.unload();

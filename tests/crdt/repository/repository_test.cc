@@ -310,7 +310,7 @@ TEST(Repository, AFlippedByteIsAnErrorAndNeverAWrongAnswer) {
         ++errors;
         EXPECT_THAT(read.error().message, HasSubstr("k is damaged"));
       } else {
-        ASSERT_EQ(**read, document) << "row " << crdt::to_hex(row) << " octet " << at;
+        ASSERT_EQ(**read, document) << "row " << crdt::to_hex(row) << " byte " << at;
       }
       for (const auto& [key, kept] : {std::pair{"t1", "disk full"}, {"t2", "db down"}}) {
         const auto record = repository.record(key);
@@ -414,8 +414,8 @@ TEST(Repository, ADocumentThatIsNearlyFullTakesOnlyWhatMakesItSmallerOfItsOwnRun
         shelf.repository->apply({{shelf.edit("k", std::to_string(count++), value)}, {}})->applied;
   }
   EXPECT_EQ(applied, Applied::kTooLarge);
-  EXPECT_LE(shelf.at("k").octets(), Repository::kOwnOctetsMax);
-  EXPECT_GT(shelf.at("k").octets() + 2 * value.size(), Repository::kOwnOctetsMax);
+  EXPECT_LE(shelf.at("k").estimated_size(), Repository::kOwnBytesMax);
+  EXPECT_GT(shelf.at("k").estimated_size() + 2 * value.size(), Repository::kOwnBytesMax);
   const crdt::Delta others{{}, {{{9}, 1}}, {{"p", {{9}, 1}, {}, {}, value}}, {}};
   EXPECT_EQ(shelf.repository->apply({{{"k", others}}, {}})->applied, Applied::kApplied);
   crdt::Edit edit(shelf.at("k"), shelf.run, {{0, 1}, "U1"}, {1},

@@ -10,9 +10,9 @@
 
 namespace gossip {
 
-inline PrivateKey test_key(std::uint8_t octet) {
+inline PrivateKey test_key(std::uint8_t byte) {
   PrivateKey key;
-  key.bytes.fill(octet);
+  key.bytes.fill(byte);
   return key;
 }
 

@@ -15,7 +15,7 @@ std::string signed_by(const std::string& name) {
 }
 
 // Worked out from the specification with another program. One of the two keys has the other sign.
-TEST(NodeSignature, IsWhatXEdDsaSaysWithoutRandomOctets) {
+TEST(NodeSignature, IsWhatXEdDsaSaysWithoutRandomBytes) {
   EXPECT_EQ(signed_by("a"),
             "2bddfdd1cf8db13808235832c86e5cd54c209584b32c08a608d1dead79255503"
             "79ac27d1eca9cd75c45f0b54f45d9f1ffb8f051622966c8582083838709f7003");

@@ -11,9 +11,9 @@ namespace {
 
 constexpr std::uint64_t kLastNonce = std::numeric_limits<std::uint64_t>::max();
 
-CipherKey cipher_key_of(std::uint8_t octet) {
+CipherKey cipher_key_of(std::uint8_t byte) {
   CipherKey key;
-  key.bytes.fill(octet);
+  key.bytes.fill(byte);
   return key;
 }
 

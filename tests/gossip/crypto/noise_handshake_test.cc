@@ -14,9 +14,9 @@ using crdt::Result;
 // Returns what arrives when message `index` (0 to 2) was sent.
 using Tamper = std::function<Bytes(std::size_t index, Bytes message)>;
 
-PrivateKey key_of(std::uint8_t octet) {
+PrivateKey key_of(std::uint8_t byte) {
   PrivateKey key;
-  key.bytes.fill(octet);
+  key.bytes.fill(byte);
   return key;
 }
 
@@ -57,17 +57,17 @@ void expect_that_every_bent_message_fails(Pair pair) {
           if (i == index) message[at] = static_cast<char>(message[at] ^ flip);
           return message;
         });
-        EXPECT_FALSE(passed) << "message " << index + 1 << ", octet " << at << ", bits " << flip;
+        EXPECT_FALSE(passed) << "message " << index + 1 << ", byte " << at << ", bits " << flip;
       }
     }
   }
 }
 
-TEST(Handshake, FailsWhereAnyOctetOfAnyMessageIsFlipped) {
+TEST(Handshake, FailsWhereAnyByteOfAnyMessageIsFlipped) {
   expect_that_every_bent_message_fails({});
 }
 
-TEST(Handshake, FailsWhereAnyOctetIsFlippedUnderAPreSharedKey) {
+TEST(Handshake, FailsWhereAnyByteIsFlippedUnderAPreSharedKey) {
   Pair pair;
   pair.use_pre_shared_keys(9, 9);
   expect_that_every_bent_message_fails(pair);

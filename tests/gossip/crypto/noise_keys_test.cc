@@ -74,7 +74,7 @@ TEST(NoiseKeys, WipeASecretWhereItDies) {
   ASSERT_EQ(memory[kKeyBytes - 1], std::byte{0x77});
   std::destroy_at(key);
   EXPECT_TRUE(std::all_of(memory.begin(), memory.end(),
-                          [](std::byte octet) { return octet == std::byte{0}; }));
+                          [](std::byte byte) { return byte == std::byte{0}; }));
 }
 
 }  // namespace

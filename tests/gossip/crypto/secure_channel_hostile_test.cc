@@ -61,7 +61,7 @@ bool both_established(const Bend& bend) {
   return last && pair.initiator.established() && pair.responder.established();
 }
 
-TEST(HostileChannel, NeverEstablishesWhereAnyOctetOfTheHandshakeStreamIsFlipped) {
+TEST(HostileChannel, NeverEstablishesWhereAnyByteOfTheHandshakeStreamIsFlipped) {
   std::size_t sizes[3] = {};
   ASSERT_TRUE(both_established([&](std::size_t i, Bytes stream) {
     sizes[i] = stream.size();
@@ -73,7 +73,7 @@ TEST(HostileChannel, NeverEstablishesWhereAnyOctetOfTheHandshakeStreamIsFlipped)
         if (i == index) stream[at] ^= 0x01;
         return stream;
       };
-      EXPECT_FALSE(both_established(flip)) << "message " << index + 1 << ", octet " << at;
+      EXPECT_FALSE(both_established(flip)) << "message " << index + 1 << ", byte " << at;
     }
   }
 }
@@ -176,7 +176,7 @@ TEST(HostileChannel, RefusesItsOwnMessagesReflected) {
   expect_dead(pair.initiator, pair.initiator.seal("mine"), "a message does not authenticate");
 }
 
-TEST(HostileChannel, RefusesWhereAnyOctetOfATransportMessageIsFlipped) {
+TEST(HostileChannel, RefusesWhereAnyByteOfATransportMessageIsFlipped) {
   const std::size_t size = [] {
     ChannelPair pair;
     pair.establish();

@@ -167,7 +167,7 @@ TEST(SecureChannel, DeliversTheSameWhereverTheStreamIsCutInTwo) {
   }
 }
 
-TEST(SecureChannel, DeliversTheSameOneOctetAtATime) {
+TEST(SecureChannel, DeliversTheSameOneByteAtATime) {
   const Streams streams;
   for (const Role role : {Role::kInitiator, Role::kResponder}) {
     std::vector<std::size_t> cuts(

@@ -15,8 +15,8 @@ namespace {
 using crdt::Bytes;
 using crdt::Result;
 
-constexpr std::size_t kOctetsPerLine = 48;    // 96 columns and the indent.
-constexpr std::size_t kOctetsShownMax = 512;  // Longer streams are shown by their hash.
+constexpr std::size_t kBytesPerLine = 48;    // 96 columns and the indent.
+constexpr std::size_t kBytesShownMax = 512;  // Longer streams are shown by their hash.
 
 class Transcript {
  public:
@@ -24,13 +24,13 @@ class Transcript {
 
   void stream(std::string_view from, const Bytes& bytes) {
     out_ << from << " sends " << bytes.size() << " bytes\n";
-    if (bytes.size() > kOctetsShownMax) {
+    if (bytes.size() > kBytesShownMax) {
       out_ << "    BLAKE2b " << crdt::to_hex(view_of(blake2b({bytes})).substr(0, 32)) << "...\n";
       return;
     }
     for (const Bytes& message : messages_of(bytes)) {
-      for (std::size_t at = 0; at < message.size(); at += kOctetsPerLine) {
-        out_ << (at == 0 ? "  > " : "    ") << crdt::to_hex(message.substr(at, kOctetsPerLine))
+      for (std::size_t at = 0; at < message.size(); at += kBytesPerLine) {
+        out_ << (at == 0 ? "  > " : "    ") << crdt::to_hex(message.substr(at, kBytesPerLine))
              << "\n";
       }
     }

@@ -31,8 +31,8 @@ class PeerCompare : public testing::Test {
     return mesh.peer(node).comparer().counts();
   }
 
-  std::uint64_t compare_octets() {
-    return mesh.peer(0).compare_octets() + mesh.peer(1).compare_octets();
+  std::uint64_t compare_bytes() {
+    return mesh.peer(0).compare_bytes() + mesh.peer(1).compare_bytes();
   }
 
   static void lose(crdt::Transaction& txn, const std::string& key) {
@@ -43,11 +43,11 @@ class PeerCompare : public testing::Test {
   Mesh mesh{2, 40};
 };
 
-TEST_F(PeerCompare, StoresInSyncAreComparedInSixtyFourOctets) {
+TEST_F(PeerCompare, StoresInSyncAreComparedInSixtyFourBytes) {
   mesh.pass(kFirstWalk);
   EXPECT_EQ(counts(0).same, 1u);
   EXPECT_EQ(counts(1).same, 1u);
-  EXPECT_LE(compare_octets(), 64u);
+  EXPECT_LE(compare_bytes(), 64u);
 }
 
 TEST_F(PeerCompare, WhatAStoreLostWithoutKnowingIsFoundAndFetched) {
@@ -94,7 +94,7 @@ TEST(PeerCompareOfMany, AHundredThatDifferAmongTenThousandCostLessThanSixKilobyt
   ASSERT_TRUE(mesh.settle());
   EXPECT_TRUE(mesh.equal());
   EXPECT_EQ(mesh.digest(0).records, 10'000u);
-  EXPECT_LT(mesh.peer(0).compare_octets() + mesh.peer(1).compare_octets(), 6'000u);
+  EXPECT_LT(mesh.peer(0).compare_bytes() + mesh.peer(1).compare_bytes(), 6'000u);
 }
 
 TEST_F(PeerCompare, StoresThatDifferTooMuchToNameItAreOfferedWhole) {

@@ -43,21 +43,21 @@ class Forest : public Mesh {
   }
 
   // As a value of the document, and in a record.
-  double copies_in(std::uint64_t octets, std::size_t nodes = 0) const {
+  double copies_in(std::uint64_t bytes, std::size_t nodes = 0) const {
     const std::size_t others = (nodes == 0 ? size() : nodes) - 1;
-    return static_cast<double>(octets) / static_cast<double>(2 * kPayload * others);
+    return static_cast<double>(bytes) / static_cast<double>(2 * kPayload * others);
   }
 
   // So many of a hundred pushes never arrive, and nobody is told.
   void lose_pushes(std::uint64_t percent) {
     tap([this, percent](std::size_t, std::size_t, crdt::BytesView frame) {
-      constexpr std::uint8_t kPush = 3;  // The first octet of one, for ever.
+      constexpr std::uint8_t kPush = 3;  // The first byte of one, for ever.
       crdt::ByteWriter passed;
       for (crdt::ByteReader in(frame); !in.at_end();) {
-        const std::uint8_t kind = in.octet();
-        const crdt::BytesView body = in.octets(in.varint());
+        const std::uint8_t kind = in.byte();
+        const crdt::BytesView body = in.bytes(in.varint());
         if (kind == kPush && rng().below(100) < percent) continue;
-        passed.octet(kind).short_run(body);
+        passed.byte(kind).short_run(body);
       }
       return passed.take();
     });

@@ -83,13 +83,13 @@ TEST(HistoricOutage, Chitchat110AStalePeerDoesNotHandBackWhatWasDeleted) {
 // akkadotnet/akka.net #5022: nodes went on gossiping about what they all had.
 TEST(HistoricOutage, Corrosion352TwoThatDeleteTheSameAgreeAndFallQuiet) {
   Mesh mesh(2, 352);
-  const auto octets_of_a_minute = [&] {
+  const auto bytes_of_a_minute = [&] {
     const std::uint64_t before = mesh.bytes_sent();
     mesh.pass(1min);
     return mesh.bytes_sent() - before;
   };
   ASSERT_TRUE(mesh.settle());
-  const std::uint64_t idle = octets_of_a_minute();
+  const std::uint64_t idle = bytes_of_a_minute();
   mesh.write(0, "k", "p", "v");
   ASSERT_TRUE(mesh.settle());
   mesh.remove(0, "k", "p");
@@ -97,7 +97,7 @@ TEST(HistoricOutage, Corrosion352TwoThatDeleteTheSameAgreeAndFallQuiet) {
   ASSERT_TRUE(mesh.settle());
   EXPECT_EQ(mesh.document(0, "k"), mesh.document(1, "k"));
   EXPECT_EQ(mesh.read(0, "k", "p"), "");
-  EXPECT_LE(octets_of_a_minute(), idle * 11 / 10);
+  EXPECT_LE(bytes_of_a_minute(), idle * 11 / 10);
 }
 
 // Corrosion at Fly.io: a certificate expired, all nodes tried again and again, and the traffic

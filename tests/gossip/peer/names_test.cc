@@ -105,7 +105,7 @@ TEST_F(PeerNamesHostile, AnIdThatWasToldAsANameIsStillNotTheSendersOwn) {
 }
 
 TEST_F(PeerNamesHostile, ANamePastTheTableCostsTheLink) {
-  const Bytes past = crdt::ByteWriter().varint(crdt::kNameSlots).varint(4).octets("name").take();
+  const Bytes past = crdt::ByteWriter().varint(crdt::kNameSlots).varint(4).bytes("name").take();
   expect_dropped_once(gossip::encode_names(past), "name definitions exceed a limit");
 }
 

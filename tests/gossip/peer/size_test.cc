@@ -106,8 +106,8 @@ TEST(PeerSize, TheLargestDocumentThatAPeerWritesReachesTheOthers) {
   ASSERT_TRUE(mesh.settle());
   mesh.cut(0, 1);
   const std::string value(crdt::kValueBytesMax, 'x');
-  const std::size_t leaf = crdt::Document::kLeafOctets + value.size() + 4;
-  const std::size_t fit = (crdt::Repository::kOwnOctetsMax - crdt::Document::kEntryOctets) / leaf;
+  const std::size_t leaf = crdt::Document::kLeafBytes + value.size() + 4;
+  const std::size_t fit = (crdt::Repository::kOwnBytesMax - crdt::Document::kEntryBytes) / leaf;
   for (std::size_t i = 0; i < fit; ++i) mesh.write(0, "k", std::to_string(1000 + i), value);
   mesh.heal(0, 1);
   ASSERT_TRUE(mesh.settle());

@@ -37,10 +37,10 @@ class SurveyListener {
   }
   SurveyListener(const SurveyListener&) = delete;
   SurveyListener& operator=(const SurveyListener&) = delete;
-  void begin() { named = octets = parts = 0; }
+  void begin() { named = bytes = parts = 0; }
 
   std::size_t named = 0;     // In offers.
-  std::size_t octets = 0;    // Of what finds out what is lacking, without what brings it.
+  std::size_t bytes = 0;     // Of what finds out what is lacking, without what brings it.
   std::size_t parts = 0;     // Of surveys.
   bool bare_symbols = true;  // Nobody says that it understands them, if not.
 
@@ -66,7 +66,7 @@ class SurveyListener {
                        std::holds_alternative<gossip::Resume>(message) ||
                        std::holds_alternative<gossip::Resolved>(message) ||
                        std::holds_alternative<gossip::Want>(message);
-    if (finds) octets += gossip::encode(message).size();
+    if (finds) bytes += gossip::encode(message).size();
   }
 };
 
@@ -110,10 +110,10 @@ void change_hundred(crdt::Transaction& txn, std::uint64_t run) {
 }
 
 // A hundred documents differ, first as one writes and then as the other does: what finding them
-// costs at most, in octets.
+// costs at most, in bytes.
 class PeerSurveyOfAHundred : public PeerSurvey {
  protected:
-  void expect_below(std::size_t octets) {
+  void expect_below(std::size_t bytes) {
     for (const std::size_t writer : {0, 1}) {
       mesh.cut(0, 1);
       const std::uint64_t run = 0x9e3779b97f4a7c15 + writer;
@@ -124,7 +124,7 @@ class PeerSurveyOfAHundred : public PeerSurvey {
       EXPECT_TRUE(mesh.equal());
       EXPECT_EQ(heard.parts, 1u);
       EXPECT_EQ(heard.named, 0u);
-      EXPECT_LT(heard.octets, octets) << writer;
+      EXPECT_LT(heard.bytes, bytes) << writer;
       EXPECT_EQ(mesh.read(1 - writer, key_of(49), "t/1/text"), "w");
     }
   }
@@ -148,7 +148,7 @@ TEST_F(PeerSurvey, WhereOneSideHasACursorTheOtherIsSurveyedFor) {
     EXPECT_TRUE(mesh.equal());
     EXPECT_EQ(heard.parts, 1u);
     EXPECT_LT(heard.named, 10u);
-    EXPECT_LT(heard.octets, 2'000u);
+    EXPECT_LT(heard.bytes, 2'000u);
   }
 }
 

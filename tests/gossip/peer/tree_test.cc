@@ -99,17 +99,17 @@ TEST(PeerTree, APushThatIsLostInTwentyComesLateAndOnce) {
   Forest forest(40, 7, 8);
   forest.lose_pushes(5);
   forest.pass(15s);
-  std::uint64_t octets = 0;
+  std::uint64_t bytes = 0;
   for (int i = 0; i < 50; ++i) {
     const std::uint64_t before = forest.bytes_sent();
     forest.write(forest.rng().below(40), "k" + std::to_string(i % 10), "p",
                  std::string(Forest::kPayload, 'x') + std::to_string(i));
     forest.pass(1s);
-    octets += forest.bytes_sent() - before;
+    bytes += forest.bytes_sent() - before;
   }
   forest.pass(10s);
   EXPECT_TRUE(forest.equal());
-  EXPECT_LE(forest.copies_in(octets) / 50, 2.0);
+  EXPECT_LE(forest.copies_in(bytes) / 50, 2.0);
 }
 
 TEST(PeerTree, WhoHoldsAChangeIsKnownOfThoseThatAreNotLinkedToo) {

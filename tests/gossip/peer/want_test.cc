@@ -49,10 +49,10 @@ class PeerWant : public testing::Test {
     static_cast<void>(mallory.hear());
   }
 
-  // What the victim has said since: octets of fragments, and how many of them came to an end. All
+  // What the victim has said since: bytes of fragments, and how many of them came to an end. All
   // that it says while nobody answers: little by little.
   void listen() {
-    octets = 0;
+    bytes = 0;
     pings = 0;
     for (std::size_t heard = 1; heard > 0; victim.pass(std::chrono::milliseconds(1))) {
       heard = 0;
@@ -64,14 +64,14 @@ class PeerWant : public testing::Test {
         }
       }
       ASSERT_LE(heard, Peer::kAnswersABatch + gossip::kFragmentPartMax);
-      octets += heard;
+      bytes += heard;
     }
   }
 
   LonePeer victim{{hostile_config(1, "mallory")}};
   HostilePeer mallory{victim, 1};
   Want everything;
-  std::size_t octets = 0;
+  std::size_t bytes = 0;
   std::size_t pings = 0;
   std::size_t whole = 0;
 };
@@ -79,13 +79,13 @@ class PeerWant : public testing::Test {
 TEST_F(PeerWant, AnswersComeAWindowAtATimeAsTheAskerTakesThem) {
   mallory.say(everything);
   std::size_t windows = 0;
-  for (listen(); octets > 0; listen()) {
+  for (listen(); bytes > 0; listen()) {
     ++windows;
-    ASSERT_LE(octets, Peer::kAnswerWindow + gossip::kFragmentPartMax);
+    ASSERT_LE(bytes, Peer::kAnswerWindow + gossip::kFragmentPartMax);
     const std::size_t asked = pings;
     victim.pass(std::chrono::milliseconds(1));
     listen();
-    ASSERT_EQ(octets, 0u) << "before the window was taken";
+    ASSERT_EQ(bytes, 0u) << "before the window was taken";
     mallory.say_all(std::vector<Message>(asked, Pong{}));
   }
   EXPECT_EQ(whole, kWantedDocuments);
@@ -97,8 +97,8 @@ TEST_F(PeerWant, APartOfTheWindowThatWasTakenLetsAsMuchFollow) {
   listen();
   mallory.say(Pong{});
   listen();
-  EXPECT_GE(octets, Peer::kAnswersAPing);
-  EXPECT_LE(octets, Peer::kAnswersAPing + gossip::kFragmentPartMax);
+  EXPECT_GE(bytes, Peer::kAnswersAPing);
+  EXPECT_LE(bytes, Peer::kAnswersAPing + gossip::kFragmentPartMax);
 }
 
 TEST_F(PeerWant, AnswersGiveWayToABatchThatPeopleWaitForButNotTwiceInARow) {
@@ -117,7 +117,7 @@ TEST_F(PeerWant, PongsThatNothingAskedForOpenNoWindow) {
   mallory.say_all(std::vector<Message>(100, Pong{}));
   mallory.say(everything);
   listen();
-  EXPECT_LE(octets, Peer::kAnswerWindow + gossip::kFragmentPartMax);
+  EXPECT_LE(bytes, Peer::kAnswerWindow + gossip::kFragmentPartMax);
   EXPECT_LE(pings, Peer::kAnswerWindow / Peer::kAnswersAPing);
 }
 
@@ -126,7 +126,7 @@ TEST_F(PeerWant, ANewScanForgetsWhatTheOldOneWanted) {
   listen();
   mallory.say_all({gossip::Resume{1, {}}, Pong{}});
   listen();
-  EXPECT_EQ(octets, 0u);
+  EXPECT_EQ(bytes, 0u);
 }
 
 TEST_F(PeerWant, AskingForMoreThanAnOfferCanNameCostsTheLink) {

@@ -75,7 +75,7 @@ TEST_F(ChangeWire, TheSecondPushOfADocumentTakesAFractionOfTheFirst) {
   EXPECT_LT(second + 60, first);
 }
 
-TEST_F(ChangeWire, RowsAcknowledgedInOrderTakeAnOctetEach) {
+TEST_F(ChangeWire, RowsAcknowledgedInOrderTakeAByteEach) {
   Pushed pushed;
   for (std::uint64_t seq = 1'000'000; seq < 1'000'100; ++seq) pushed.seqs.push_back(seq);
   EXPECT_LE(gossip::pushed_body(pushed).size(), 103u);
@@ -105,13 +105,13 @@ TEST_F(ChangeWire, AReferenceToAKeyThatWasNeverToldIsRefused) {
 }
 
 TEST_F(ChangeWire, ANameThatIsNoDocumentKeyIsRefusedAsOne) {
-  ASSERT_TRUE(heard.define(ByteWriter().varint(0).varint(3).octets({"a\0b", 3}).take()));
+  ASSERT_TRUE(heard.define(ByteWriter().varint(0).varint(3).bytes({"a\0b", 3}).take()));
   // seq, one delta, key, and a delta without anything.
   const auto body = [](const Bytes& key) {
-    return ByteWriter().varint(1).varint(2).octets(key).octets({"\0\0\0", 3}).take();
+    return ByteWriter().varint(1).varint(2).bytes(key).bytes({"\0\0\0", 3}).take();
   };
   EXPECT_FALSE(gossip::decode_push(body(ByteWriter().varint(1).take()), heard));
-  ASSERT_TRUE(heard.define(ByteWriter().varint(0).varint(3).octets("a/b").take()));
+  ASSERT_TRUE(heard.define(ByteWriter().varint(0).varint(3).bytes("a/b").take()));
   EXPECT_TRUE(gossip::decode_push(body(ByteWriter().varint(1).take()), heard));
 }
 

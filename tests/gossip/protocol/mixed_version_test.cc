@@ -43,12 +43,12 @@ class Listener {
  protected:
   // The frame as a peer of version 1 hears it, or says it.
   Bytes through_v1(std::size_t from, std::size_t to, BytesView frame) {
-    Bytes octets;
+    Bytes bytes;
     for (const tests::SaidV1& said : ears_[{from, to}].hear(frame)) {
       ++said_[said.name];
-      octets += said.octets;
+      bytes += said.bytes;
     }
-    return octets;
+    return bytes;
   }
 
   virtual Bytes pass(std::size_t from, std::size_t to, BytesView frame) {

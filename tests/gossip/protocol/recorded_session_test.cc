@@ -128,7 +128,7 @@ Recording without_membership() {
                     [](std::size_t, std::size_t, BytesView frame) {
                       Bytes passed;
                       for (const tests::SaidV1& said : tests::EarV1().hear(frame)) {
-                        if (said.name != "swim") passed += said.octets;
+                        if (said.name != "swim") passed += said.bytes;
                       }
                       return passed;
                     });
@@ -213,7 +213,7 @@ std::vector<Bytes> frames_of(const Recording& recording, Recording::What what,
                              const std::string& name) {
   std::vector<Bytes> frames;
   for (const auto& event : recording.events) {
-    if (event.what == what && (name.empty() || event.name == name)) frames.push_back(event.octets);
+    if (event.what == what && (name.empty() || event.name == name)) frames.push_back(event.bytes);
   }
   return frames;
 }

@@ -32,10 +32,10 @@ std::string state_of(const crdt::Document& document) {
 std::string digest_text(const crdt::StoreDigest& digest) { return hex(digest.hash); }
 
 PrivateKey identity_of(const std::string& text) {
-  const Bytes octets = crdt::from_hex(text);
+  const Bytes bytes = crdt::from_hex(text);
   PrivateKey key;
-  if (octets.size() != key.bytes.size()) throw std::runtime_error("an identity is malformed");
-  std::copy(octets.begin(), octets.end(), key.bytes.begin());
+  if (bytes.size() != key.bytes.size()) throw std::runtime_error("an identity is malformed");
+  std::copy(bytes.begin(), bytes.end(), key.bytes.begin());
   return key;
 }
 
@@ -53,9 +53,9 @@ Recording::Event event_of(std::istringstream& in) {
   if (known == kWhat.end()) throw std::runtime_error("nobody knows what \"" + what + "\" means");
   event.what = static_cast<What>(known - kWhat.begin());
   if (event.what != What::kMade && event.what != What::kEnds) in >> event.name;
-  std::string octets;
-  in >> octets;
-  event.octets = crdt::from_hex(octets);
+  std::string bytes;
+  in >> bytes;
+  event.bytes = crdt::from_hex(bytes);
   return event;
 }
 
@@ -82,7 +82,7 @@ std::string to_text(const Recording& recording) {
     out << "at " << event.at.time_since_epoch() / std::chrono::microseconds(1) << " "
         << kWhat.at(static_cast<std::size_t>(event.what));
     if (!event.name.empty()) out << " " << event.name;
-    if (!event.octets.empty()) out << " " << crdt::to_hex(event.octets);
+    if (!event.bytes.empty()) out << " " << crdt::to_hex(event.bytes);
     out << "\n";
   }
   for (const auto& [key, state] : recording.documents)
@@ -144,10 +144,10 @@ Recorder::Recorder(test::Mesh& mesh, std::string title, Filter filter) : mesh_(m
   });
 }
 
-void Recorder::note(What what, std::size_t node, BytesView octets) {
-  if (octets.empty() && what != What::kLost) return;
+void Recorder::note(What what, std::size_t node, BytesView bytes) {
+  if (bytes.empty() && what != What::kLost) return;
   recording_.events.push_back(
-      {mesh_.now(), what, recording_.peers.at(node - 1).name, Bytes(octets)});
+      {mesh_.now(), what, recording_.peers.at(node - 1).name, Bytes(bytes)});
 }
 
 void Recorder::cut(std::size_t node) {
@@ -181,8 +181,8 @@ class Player {
   Played play() {
     for (const Recording::Event& event : recording_.events) {
       wait_until(event.at);
-      if (event.what == What::kMade) make(event.octets);
-      if (event.what == What::kHeard) hear(event.name, event.octets);
+      if (event.what == What::kMade) make(event.bytes);
+      if (event.what == What::kHeard) hear(event.name, event.bytes);
       if (event.what == What::kLost) lose(event.name);
       listen();
     }

@@ -11,7 +11,7 @@
 //            at T ends
 //            document KEY STATE
 //            digest HASH
-//          Octets are hexadecimal. A line that begins with # is for people.
+//          Bytes are hexadecimal. A line that begins with # is for people.
 #pragma once
 
 #include <cstdint>
@@ -36,7 +36,7 @@ struct Recording {
     crdt::Instant at;
     What what = What::kMade;
     std::string name;
-    crdt::Bytes octets;
+    crdt::Bytes bytes;
   };
 
   std::string title;
@@ -68,7 +68,7 @@ class Recorder {
   [[nodiscard]] Recording finish(const std::vector<std::string>& keys);
 
  private:
-  void note(Recording::What what, std::size_t node, crdt::BytesView octets);
+  void note(Recording::What what, std::size_t node, crdt::BytesView bytes);
 
   test::Mesh& mesh_;
   Recording recording_;

@@ -40,7 +40,7 @@ TEST(SurveyWire, NamesComeAsTheyWereSaidWhateverTheOtherSideHasNamed) {
   }
 }
 
-// Each document may be like the one before, in an octet or two.
+// Each document may be like the one before, in a byte or two.
 TEST(SurveyWire, ContextsThatTakeMoreMemoryThanASurveyMayAreRefused) {
   Named named;
   crdt::VersionVector context;

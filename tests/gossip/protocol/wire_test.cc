@@ -99,7 +99,7 @@ class Maker {
   bool flag() { return below(2) == 0; }
   Bytes bytes(std::size_t size_max) {
     Bytes out(below(size_max + 1), '\0');
-    for (char& octet : out) octet = static_cast<char>(below(256));
+    for (char& byte : out) byte = static_cast<char>(below(256));
     return out;
   }
   std::string key() { return "channel/T/C" + std::to_string(below(1'000)); }
@@ -273,7 +273,7 @@ TEST(Wire, NamesAreBounded) {
   EXPECT_FALSE(accepted(Hello{1, {1}, 0, std::string(kNameBytesMax + 1, 'n')}));
 }
 
-TEST(Wire, AnOctetThatIsNoLetterIsNone) {
+TEST(Wire, AByteThatIsNoLetterIsNone) {
   const auto messages = decode_frame(encode(Hello{1, {1}, 0, "n", '7'}));
   ASSERT_TRUE(messages.has_value());
   EXPECT_EQ(std::get<Hello>(messages->front()).letter, '\0');
@@ -393,7 +393,7 @@ TEST(Wire, NoiseNeverCrashes) {
   Maker maker(3);
   for (int i = 0; i < 10'000; ++i) {
     Bytes body(maker.below(120), '\0');
-    for (char& octet : body) octet = static_cast<char>(maker.below(256) & maker.below(256));
+    for (char& byte : body) byte = static_cast<char>(maker.below(256) & maker.below(256));
     const Bytes head{static_cast<char>(maker.below(6)), static_cast<char>(body.size())};
     ASSERT_NO_FATAL_FAILURE(expect_within_limits(head + body)) << "noise " << i;
   }
@@ -456,7 +456,7 @@ TEST(Wire, UnknownMessagesCountAgainstTheFramesLimit) {
   }
 }
 
-// A run of zeros is two octets for each 2 KiB: a frame of them must not unpack to a gigabyte.
+// A run of zeros is two bytes for each 2 KiB: a frame of them must not unpack to a gigabyte.
 TEST(Wire, AMessageThatUnpacksToMoreThanShortOnesTakeIsRefused) {
   const auto claim = [](std::uint32_t words) {  // One segment of so many words, all zero.
     Bytes packed("\x70", 1);
@@ -464,7 +464,7 @@ TEST(Wire, AMessageThatUnpacksToMoreThanShortOnesTakeIsRefused) {
     for (std::uint32_t left = words; left > 0; left -= std::min(left, 256u)) {
       packed += Bytes(1, '\0') + static_cast<char>(std::min(left, 256u) - 1);
     }
-    return Bytes(1, '\x01') + crdt::ByteWriter().varint(packed.size()).octets(packed).take();
+    return Bytes(1, '\x01') + crdt::ByteWriter().varint(packed.size()).bytes(packed).take();
   };
   const std::uint32_t words = kPackedBytesMax / 8;
   EXPECT_NE(refusal(claim(words)).find("exceeds a limit"), std::string::npos);  // It was read.
@@ -472,7 +472,7 @@ TEST(Wire, AMessageThatUnpacksToMoreThanShortOnesTakeIsRefused) {
 }
 
 TEST(Wire, MessagesOfEverySizeAroundThePackingBoundComeBack) {
-  for (std::size_t keys = 1; keys < 60; ++keys) {  // 160 octets each.
+  for (std::size_t keys = 1; keys < 60; ++keys) {  // 160 bytes each.
     const Want want{{}, std::vector<Bytes>(keys, Bytes(150, 'k'))};
     const auto messages = decode_frame(encode(want));
     ASSERT_TRUE(messages) << messages.error().message;

@@ -1,4 +1,4 @@
-// Each message of wire version 1, octet by octet, and what peers must compute alike: recorded once,
+// Each message of wire version 1, byte by byte, and what peers must compute alike: recorded once,
 // and held for ever.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -114,7 +114,7 @@ std::map<std::string, Message> messages() {
 std::map<std::string, Bytes> recorded_messages() {
   std::map<std::string, Bytes> all;
   std::ifstream file(kMessages);
-  for (std::string name, octets; file >> name >> octets;) all[name] = crdt::from_hex(octets);
+  for (std::string name, bytes; file >> name >> bytes;) all[name] = crdt::from_hex(bytes);
   return all;
 }
 

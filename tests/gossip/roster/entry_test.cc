@@ -87,7 +87,7 @@ TEST(RosterEntry, UnderAnotherKeyThanItsOwnIsRefused) {
   EXPECT_THAT(fault_of(record), HasSubstr("encoding is not canonical"));
 }
 
-RC_GTEST_PROP(RosterEntryLaw, NoChangedOctetIsTakenAndNoneIsFatal, ()) {
+RC_GTEST_PROP(RosterEntryLaw, NoChangedByteIsTakenAndNoneIsFatal, ()) {
   const Admissions world;
   crdt::Record record = to_record(kCluster, world.joined("b", 1));
   const auto at = *rc::gen::inRange<std::size_t>(0, record.value.size());

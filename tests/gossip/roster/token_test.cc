@@ -46,7 +46,7 @@ TEST(Token, ThatIsNoneOrCutOffIsRefusedWithASentence) {
   EXPECT_THAT(fault_of(text + std::string(kTokenTextBytesMax, 'A')), HasSubstr("too long"));
 }
 
-TEST(Token, WithAnOctetThatIsNoLetterIsRefusedEvenWhereLibsodiumReadsOneIntoIt) {
+TEST(Token, WithAByteThatIsNoLetterIsRefusedEvenWhereLibsodiumReadsOneIntoIt) {
   std::string text = exposed_text(make_token());
   const std::size_t at = text.find('_');
   ASSERT_NE(at, std::string::npos);

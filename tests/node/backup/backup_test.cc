@@ -202,13 +202,13 @@ TEST_F(BackupTest, EveryTruncationAndEveryFlippedBitIsRefusedBeforeAnythingIsTou
   }
   ASSERT_TRUE(backup("a", "b"));
   const std::string sound = text_of(path("b"));
-  constexpr std::size_t kEach = 300;  // Its head octet by octet, then now and then.
+  constexpr std::size_t kEach = 300;  // Its head byte by byte, then now and then.
   for (std::size_t at = 0; at < sound.size(); at += at < kEach ? 1 : 11) {
     std::string altered = sound;
     altered[at] = static_cast<char>(altered[at] ^ (1 << at % 8));
     std::ofstream(path("altered"), std::ios::binary) << altered;
     const auto restored = restore("altered", "c");
-    ASSERT_FALSE(restored) << "octet " << at;
+    ASSERT_FALSE(restored) << "byte " << at;
     ASSERT_THAT(restored.error().message, HasSubstr(path("altered")));
     if (at % 2 != 0) continue;
     std::ofstream(path("cut"), std::ios::binary) << sound.substr(0, at);

@@ -15,7 +15,7 @@ constexpr const char* kText =
 TEST(PrivateNetwork, WhatLeftThroughTheLoopbackIsReadFromTheKernelsTable) {
   const auto count = loopback_count_in(kText);
   ASSERT_TRUE(count);
-  EXPECT_EQ(count->octets, 2'000U);
+  EXPECT_EQ(count->bytes, 2'000U);
   EXPECT_EQ(count->packets, 20U);
 }
 

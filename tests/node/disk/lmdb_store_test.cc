@@ -216,12 +216,12 @@ TEST_F(LmdbStoreTest, NoDamagedPageEndsTheProcess) {
       // Not found, so LMDB must be able to read all of it.
       const auto store = LmdbStore::open(options);
       if (!store) continue;
-      std::size_t octets = 0;
+      std::size_t bytes = 0;
       (*store)->begin().scan("", "", [&](crdt::BytesView key, crdt::BytesView value) {
-        for (const char c : value) octets += static_cast<unsigned char>(c);
+        for (const char c : value) bytes += static_cast<unsigned char>(c);
         return !key.empty();
       });
-      EXPECT_GT(octets, 0U);
+      EXPECT_GT(bytes, 0U);
     }
   }
   EXPECT_GT(refused, 100);

@@ -166,7 +166,7 @@ TEST_F(JournalTest, EveryFlippedBitBeforeTheLastBatchIsDamage) {
       Bytes flipped = sound;
       flipped[at] = static_cast<char>(flipped[at] ^ 1 << at % 8);
       set(key_of(seq), flipped);
-      ASSERT_THAT(replayed(), ElementsAre("damaged")) << "page " << seq << ", octet " << at;
+      ASSERT_THAT(replayed(), ElementsAre("damaged")) << "page " << seq << ", byte " << at;
     }
     set(key_of(seq), sound);
     ASSERT_THAT(replayed(), ElementsAre("a", "b", "c"));

@@ -42,7 +42,7 @@ TEST(HttpParser, ReadsTheSameRequestWhereverTheBytesAreCut) {
   }
 }
 
-TEST(HttpParser, ReadsARequestThatComesOctetByOctet) {
+TEST(HttpParser, ReadsARequestThatComesByteByByte) {
   std::vector<std::size_t> cuts(kRequest.size());
   for (std::size_t i = 0; i < cuts.size(); ++i) cuts[i] = i + 1;
   HttpParser parser(1000);

@@ -15,13 +15,13 @@ class CheckedSignatures : public testing::Test {
     const std::array<unsigned char, crypto_sign_SEEDBYTES> seed{7};
     std::array<unsigned char, crypto_sign_SECRETKEYBYTES> secret;
     EXPECT_EQ(crypto_sign_seed_keypair(key.data(), secret.data(), seed.data()), 0);
-    EXPECT_EQ(crypto_sign_detached(signature.data(), nullptr, crdt::octets(text), text.size(),
-                                   secret.data()),
+    EXPECT_EQ(crypto_sign_detached(signature.data(), nullptr, crdt::unsigned_data(text),
+                                   text.size(), secret.data()),
               0);
   }
 
   [[nodiscard]] bool holds() const {
-    return crypto_sign_verify_detached(signature.data(), crdt::octets(text), text.size(),
+    return crypto_sign_verify_detached(signature.data(), crdt::unsigned_data(text), text.size(),
                                        key.data()) == 0;
   }
 
@@ -37,12 +37,11 @@ TEST_F(CheckedSignatures, ASignatureHoldsEachTimeItIsAskedFor) {
 
 TEST_F(CheckedSignatures, WhatDiffersInOneBitIsAnotherOneAndDoesNotHold) {
   EXPECT_TRUE(holds());
-  for (unsigned char* octet :
-       {&signature[9], &key[9], reinterpret_cast<unsigned char*>(&text[9])}) {
-    *octet ^= 4;
+  for (unsigned char* byte : {&signature[9], &key[9], reinterpret_cast<unsigned char*>(&text[9])}) {
+    *byte ^= 4;
     EXPECT_FALSE(holds());
     EXPECT_FALSE(holds());
-    *octet ^= 4;
+    *byte ^= 4;
   }
   EXPECT_TRUE(holds());
 }

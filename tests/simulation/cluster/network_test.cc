@@ -136,7 +136,7 @@ TEST_F(Wire, ADialIsRefusedOrTimesOut) {
   EXPECT_THAT(failed, ElementsAre("connection refused", "no answer in time"));
 }
 
-TEST_F(Wire, DripsTheFirstOctetsAndLosesNone) {
+TEST_F(Wire, DripsTheFirstBytesAndLosesNone) {
   network->weather(0, 1).piece_max = 1;
   const std::string said(1'000, 'x');
   say(0, said);

@@ -18,12 +18,12 @@ simulation::Middle::Out OldRelease::opened(std::uint64_t connection, NodeIndex d
   Between& between = between_[connection];
   const simulation::LinkTap::Pass pass = [this, &between](bool from_dialler,
                                                           crdt::BytesView frame) {
-    crdt::Bytes octets;
+    crdt::Bytes bytes;
     for (const SaidV1& said : between.ears[from_dialler].hear(frame)) {
       ++said_[said.name];
-      octets += said.octets;
+      bytes += said.bytes;
     }
-    return octets;
+    return bytes;
   };
   between.tap =
       std::make_unique<simulation::LinkTap>(configs_[dialler], configs_[accepter], rng_, pass);

@@ -70,7 +70,7 @@ TEST(Run, DescribesTheStepThatItIsAskedFor) {
   settings.keep_digests = true;
   settings.describe = 0;
   const Report report = run(plan, settings);
-  EXPECT_EQ(report.description, "0:00.000000 node a starts, 0 octets: ");
+  EXPECT_EQ(report.description, "0:00.000000 node a starts, 0 bytes: ");
   EXPECT_EQ(report.digests.size(), report.steps);
   EXPECT_EQ(report.digests.back(), report.digest);
 }

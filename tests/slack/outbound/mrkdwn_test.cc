@@ -12,7 +12,7 @@
 namespace slack {
 namespace {
 
-TEST(Utf8, CountsCodePointsAndTakesOddOctetsAsOneEach) {
+TEST(Utf8, CountsCodePointsAndTakesOddBytesAsOneEach) {
   EXPECT_EQ(utf8_length("a€🔥"), 3U);
   EXPECT_EQ(utf8_length("\xFF\xC3"), 2U);
   EXPECT_EQ(utf8_length("\xED\xA0\x80"), 3U);  // A surrogate.

@@ -10,7 +10,7 @@
 namespace slack {
 namespace {
 
-TEST(Form, DecodesPlusesAndOctets) {
+TEST(Form, DecodesPlusesAndBytes) {
   const auto form = Form::parse("text=disk+full%21+%F0%9F%94%A5&command=%2Fir&empty=&bare");
   ASSERT_TRUE(form.has_value());
   EXPECT_EQ(form->at("text"), "disk full! 🔥");

@@ -16,7 +16,8 @@ TEST(WebhookSecret, DecodesWhatOpenSslEncodesWithinTheSpecifiedSizes) {
     std::string bytes;
     while (bytes.size() < size) bytes += static_cast<char>(rng.below(256));
     std::vector<unsigned char> buffer(2 * size + 4);
-    const int length = EVP_EncodeBlock(buffer.data(), crdt::octets(bytes), static_cast<int>(size));
+    const int length =
+        EVP_EncodeBlock(buffer.data(), crdt::unsigned_data(bytes), static_cast<int>(size));
     const std::string text(buffer.begin(), buffer.begin() + length);
     const std::string unpadded = text.substr(0, text.find('='));
     for (const std::string& form : {"whsec_" + text, text, "whsec_" + unpadded}) {

@@ -28,15 +28,15 @@ class SeededChoices : public Choices {
 
  private:
   static crdt::Rng::Seed spread(std::uint64_t seed) {
-    crdt::Rng::Seed octets{};
-    for (std::size_t i = 0; i < 8; ++i) octets[i] = (seed >> (8 * i)) & 255;
-    return octets;
+    crdt::Rng::Seed bytes{};
+    for (std::size_t i = 0; i < 8; ++i) bytes[i] = (seed >> (8 * i)) & 255;
+    return bytes;
   }
 
   crdt::Rng rng_;
 };
 
-// Reads one octet per decision; past its end every decision is 0.
+// Reads one byte per decision; past its end every decision is 0.
 class ScriptedChoices : public Choices {
  public:
   explicit ScriptedChoices(std::vector<std::uint8_t> script) : script_(std::move(script)) {}

@@ -106,7 +106,7 @@ Document merged(Document a, const Document& b) {
 
 using Order = std::array<int, kReplicas>;  // order[place]: the author who is called that.
 
-// A state as octets, with the replicas renamed; everything that decides how it goes on is in it.
+// A state as bytes, with the replicas renamed; everything that decides how it goes on is in it.
 class Signature {
  public:
   explicit Signature(const Order& order) : order_(order) { text_.reserve(160); }

@@ -3,7 +3,7 @@
 #include <utility>
 #include <vector>
 
-#include "tests/support/gossip/octets_v1.h"
+#include "tests/support/gossip/bytes_v1.h"
 
 namespace tests {
 namespace {
@@ -113,7 +113,7 @@ class PushV1 {
              " by " + crdt::to_hex(author_) + " = " + crdt::to_hex(in_.run());
   }
 
-  OctetsV1 in_;
+  BytesV1 in_;
   const NamesV1& names_;
   std::string text_;
   std::vector<std::string> replicas_;
@@ -128,7 +128,7 @@ class PushV1 {
 }  // namespace
 
 void define_v1(BytesView body, NamesV1& names) {
-  for (OctetsV1 in(body); !in.empty();) {
+  for (BytesV1 in(body); !in.empty();) {
     const std::uint64_t slot = in.number();
     names[slot] = in.run();
   }
@@ -139,12 +139,12 @@ std::string push_v1(BytesView body, const NamesV1& names) { return PushV1(body, 
 std::string pushed_v1(BytesView body) {
   std::string text = "pushed";
   std::uint64_t seq = 0;
-  for (OctetsV1 in(body); !in.empty();) text += " " + std::to_string(seq += in.difference());
+  for (BytesV1 in(body); !in.empty();) text += " " + std::to_string(seq += in.difference());
   return text;
 }
 
 std::string compare_v1(BytesView body) {
-  OctetsV1 in(body);
+  BytesV1 in(body);
   std::string text = "compare step " + std::to_string(in.number());
   text += " round " + std::to_string(in.number()) + " numbers";
   for (auto left = in.number(); left > 0; --left) text += " " + std::to_string(in.fixed(8));

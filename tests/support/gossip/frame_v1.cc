@@ -14,7 +14,7 @@
 #include "tests/gossip/later/wire.capnp.h"
 #include "tests/gossip/recorded/v1/document.capnp.h"
 #include "tests/gossip/recorded/v1/wire.capnp.h"
-#include "tests/support/gossip/octets_v1.h"
+#include "tests/support/gossip/bytes_v1.h"
 
 namespace tests {
 namespace {
@@ -26,10 +26,10 @@ using capnp::StructSchema;
 using crdt::Bytes;
 using crdt::BytesView;
 
-// The first octet of a message.
+// The first byte of a message.
 enum KindV1 : std::uint8_t { kPlain, kPacked, kNamesV1, kPush, kPushed, kCompare };
 
-// Of one release: what a frame, and what lies in it as octets, is read or written with.
+// Of one release: what a frame, and what lies in it as bytes, is read or written with.
 struct Schemas {
   StructSchema message;
   StructSchema vector;
@@ -104,12 +104,12 @@ void copy(const DynamicStruct::Reader& from, DynamicStruct::Builder to) {
   }
 }
 
-// --- octets ---
+// --- bytes ---
 
-std::vector<capnp::word> words_of(BytesView octets) {
-  std::vector<capnp::word> words(octets.size() / sizeof(capnp::word));
+std::vector<capnp::word> words_of(BytesView bytes) {
+  std::vector<capnp::word> words(bytes.size() / sizeof(capnp::word));
   if (!words.empty()) {
-    std::memcpy(static_cast<void*>(words.data()), octets.data(), words.size() * 8);
+    std::memcpy(static_cast<void*>(words.data()), bytes.data(), words.size() * 8);
   }
   return words;
 }
@@ -137,14 +137,14 @@ Bytes framed(KindV1 kind, BytesView body) {
   return out.append(body);
 }
 
-// What lies in a message as octets: unpacked, with a schema of its own.
+// What lies in a message as bytes: unpacked, with a schema of its own.
 struct Recoded {
-  Bytes octets;
+  Bytes bytes;
   std::string text;
 };
 
-Recoded recode(capnp::Data::Reader octets, StructSchema from, StructSchema to) {
-  const auto words = words_of({reinterpret_cast<const char*>(octets.begin()), octets.size()});
+Recoded recode(capnp::Data::Reader bytes, StructSchema from, StructSchema to) {
+  const auto words = words_of({reinterpret_cast<const char*>(bytes.begin()), bytes.size()});
   capnp::FlatArrayMessageReader reader(kj::arrayPtr(words.data(), words.size()));
   const auto root = reader.getRoot<DynamicStruct>(from);
   capnp::MallocMessageBuilder message;
@@ -152,9 +152,8 @@ Recoded recode(capnp::Data::Reader octets, StructSchema from, StructSchema to) {
   return {flat(message, false), kj::str(root).cStr()};
 }
 
-void set_octets(DynamicStruct::Builder to, const char* field, const Bytes& octets) {
-  to.set(field,
-         capnp::Data::Reader(reinterpret_cast<const kj::byte*>(octets.data()), octets.size()));
+void set_bytes(DynamicStruct::Builder to, const char* field, const Bytes& bytes) {
+  to.set(field, capnp::Data::Reader(reinterpret_cast<const kj::byte*>(bytes.data()), bytes.size()));
 }
 
 // Contexts and fragments, after all else was copied. A fragment in several parts stays as it is.
@@ -167,7 +166,7 @@ std::string recode_inner(const DynamicStruct::Reader& from, DynamicStruct::Build
       auto document = out[i].as<DynamicStruct>();
       const Recoded inner =
           recode(document.asReader().get("context").as<capnp::Data>(), read.vector, write.vector);
-      set_octets(document, "context", inner.octets);
+      set_bytes(document, "context", inner.bytes);
       text += " context " + inner.text;
     }
   }
@@ -177,7 +176,7 @@ std::string recode_inner(const DynamicStruct::Reader& from, DynamicStruct::Build
     if (!whole) return text;
     const Recoded inner =
         recode(part.asReader().get("bytes").as<capnp::Data>(), read.fragment, write.fragment);
-    set_octets(part, "bytes", inner.octets);
+    set_bytes(part, "bytes", inner.bytes);
     text += " fragment " + inner.text;
   }
   return text;
@@ -221,7 +220,7 @@ std::vector<SaidV1> recode_body(bool packed, BytesView body, const Schemas& read
 
 template <class OnMessage>
 void each_message(BytesView frame, OnMessage on_message) {
-  for (OctetsV1 in(frame); !in.empty();) {
+  for (BytesV1 in(frame); !in.empty();) {
     const auto kind = static_cast<std::uint8_t>(in.fixed(1));
     on_message(kind, in.run());
   }
@@ -272,7 +271,7 @@ Bytes said_later(BytesView frame) {
       out += framed(static_cast<KindV1>(kind), body);
     } else {
       for (const SaidV1& said : recode_body(kind == kPacked, body, today(), later())) {
-        out += said.octets;
+        out += said.bytes;
       }
     }
     out += unheard_of();

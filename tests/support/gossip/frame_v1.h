@@ -16,9 +16,9 @@
 namespace tests {
 
 struct SaidV1 {
-  std::string name;    // "hello", "push": as the schema calls it.
-  std::string text;    // Every field that version 1 knows, with its value.
-  crdt::Bytes octets;  // The message once more, without what version 1 does not know.
+  std::string name;   // "hello", "push": as the schema calls it.
+  std::string text;   // Every field that version 1 knows, with its value.
+  crdt::Bytes bytes;  // The message once more, without what version 1 does not know.
 };
 
 // One direction of a link.

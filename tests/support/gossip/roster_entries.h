@@ -10,9 +10,9 @@ namespace tests {
 
 inline const std::string kCluster = "test";
 
-inline gossip::SigningSeed seed(std::uint8_t octet) {
+inline gossip::SigningSeed seed(std::uint8_t byte) {
   gossip::SigningSeed seed;
-  seed.bytes.fill(octet);
+  seed.bytes.fill(byte);
   return seed;
 }
 

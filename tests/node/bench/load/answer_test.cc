@@ -16,7 +16,7 @@ const std::string kChunks =
     "HTTP/1.1 200 OK\r\nTransfer-Encoding: "
     "chunked\r\n\r\n5\r\nhello\r\na;x=1\r\n0123456789\r\n0\r\n\r\n";
 
-TEST(BenchAnswer, IsDoneWithItsLastOctetWhereverItIsCut) {
+TEST(BenchAnswer, IsDoneWithItsLastByteWhereverItIsCut) {
   for (const std::string& whole : {kPlainAnswer, kChunks}) {
     for (std::size_t cut = 1; cut < whole.size(); ++cut) {
       AnswerReader reader;

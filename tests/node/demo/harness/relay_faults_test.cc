@@ -44,7 +44,7 @@ class Socket {
     ::send(descriptor_, text.data(), text.size(), MSG_NOSIGNAL);
   }
 
-  // What comes, at most `count` octets; "" at an orderly end, "reset" where there was none.
+  // What comes, at most `count` bytes; "" at an orderly end, "reset" where there was none.
   [[nodiscard]] std::string hear(std::size_t count) const {
     std::string heard;
     while (heard.size() < count) {

@@ -51,7 +51,7 @@ TEST(TaskCommands, AChannelThatIsFullTakesNoMoreTasksButLetsThemBeFinished) {
   a.type("add one");
   crdt::Delta others;
   const std::string value(crdt::kValueBytesMax, 'x');
-  for (std::uint64_t i = 1; others.written.size() * value.size() < crdt::Document::kOctetsMax / 2;
+  for (std::uint64_t i = 1; others.written.size() * value.size() < crdt::Document::kBytesMax / 2;
        ++i) {
     others.written.push_back({"x/" + std::to_string(i), {{99}, i}, {}, {}, value});
     others.advance = {{{99}, i}};

@@ -1,5 +1,5 @@
 // Purged tasks are gone for good: no half of one comes back, no number is given twice, and hardly
-// an octet is left.
+// a byte is left.
 #include "slack/incident/model/purge.h"
 
 #include <gmock/gmock.h>
@@ -90,7 +90,7 @@ TEST(PurgeTasks, ARetryOfWhatMadeATaskDoesNotBringItBack) {
   EXPECT_THAT(a.board(), IsEmpty());
 }
 
-TEST(PurgeTasks, AThousandTasksThatAreGoneLeaveLessThan64Octets) {
+TEST(PurgeTasks, AThousandTasksThatAreGoneLeaveLessThan64Bytes) {
   Channel alone('a');
   alone.type("add that stays", "U1", kThen + 5 * kHour);
   Channel a('a');
@@ -98,7 +98,7 @@ TEST(PurgeTasks, AThousandTasksThatAreGoneLeaveLessThan64Octets) {
   a.type("add that stays", "U1", kThen + 5 * kHour);
   EXPECT_EQ(purge(a, {97}, kThen + 4 * kHour), 1'000u);
   std::cout << "stored after 1,000 tasks added and purged: " << stored(a.document)
-            << " octets; without them: " << stored(alone.document) << "\n";
+            << " bytes; without them: " << stored(alone.document) << "\n";
   EXPECT_LE(stored(a.document), stored(alone.document) + 64);
 }
 

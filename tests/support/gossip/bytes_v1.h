@@ -1,4 +1,4 @@
-// OctetsV1: numbers and runs from the front of some octets, as version 1 of the wire writes them
+// BytesV1: numbers and runs from the front of some bytes, as version 1 of the wire writes them
 // (crdt/base/byte_io.h, with which it shares no code).
 #pragma once
 
@@ -9,9 +9,9 @@
 
 namespace tests {
 
-class OctetsV1 {
+class BytesV1 {
  public:
-  explicit OctetsV1(crdt::BytesView octets) : left_(octets) {}
+  explicit BytesV1(crdt::BytesView bytes) : left_(bytes) {}
 
   [[nodiscard]] bool empty() const { return left_.empty(); }
 
@@ -24,17 +24,17 @@ class OctetsV1 {
 
   std::uint64_t fixed(std::size_t size) {
     std::uint64_t value = 0;
-    for (const char octet : take(size)) value = value << 8 | static_cast<std::uint8_t>(octet);
+    for (const char byte : take(size)) value = value << 8 | static_cast<std::uint8_t>(byte);
     return value;
   }
 
-  // Seven bits an octet, the lowest first.
+  // Seven bits a byte, the lowest first.
   std::uint64_t number() {
     std::uint64_t value = 0;
     for (int shift = 0;; shift += 7) {
-      const std::uint64_t octet = fixed(1);
-      value |= (octet & 127) << shift;
-      if (octet < 128) return value;
+      const std::uint64_t byte = fixed(1);
+      value |= (byte & 127) << shift;
+      if (byte < 128) return value;
     }
   }
 
