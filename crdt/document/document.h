@@ -45,8 +45,9 @@ enum class Applied {
 
 class Document {
  public:
-  // What estimated_size() counts for each leaf, besides its path and value, and for each vector entry. Both
-  // exceed the encoded size, so a document within kBytesMax fits a message (crdt/codec/codec.h).
+  // What estimated_size() counts for each leaf, besides its path and value, and for each vector
+  // entry. Both exceed the encoded size, so a document within kBytesMax fits a message
+  // (crdt/codec/codec.h).
   static constexpr std::size_t kLeafBytes = 192;
   static constexpr std::size_t kEntryBytes = 512;
   static constexpr std::size_t kBytesMax = 12'582'912;
