@@ -91,8 +91,8 @@ void introduce(const DemoFolder& folder, DemoCluster& cluster, const std::string
 int converse(LineInput& input, DemoSession& session, const DemoCluster& cluster) {
   std::cout << "Try 1> /ir add disk full on db-3 @ann !red   then   2> /ir list   or help.\n"
                "For personas, try 1> /persona   then   2> status :palm_tree:\n";
-  while (!session.quit()) {
-    const auto text = input.next(session.prompt());
+  while (!session.chat().quit()) {
+    const auto text = input.next(session.chat().prompt());
     if (!text) {
       std::cout << "\n";
       break;
@@ -107,7 +107,7 @@ int converse(LineInput& input, DemoSession& session, const DemoCluster& cluster)
 // A script: the first failure ends it.
 int run_script(LineInput& input, DemoSession& session, DemoCluster& cluster) {
   const auto pause = [&input](std::chrono::milliseconds time) { return input.pause(time); };
-  for (int number = 1; !session.quit(); ++number) {
+  for (int number = 1; !session.chat().quit(); ++number) {
     const auto text = input.next();
     if (!text) break;
     std::cout << *text << "\n" << std::flush;
@@ -139,7 +139,7 @@ int play(const DemoOptions& options, LineInput& input, const DemoWorld& world) {
                       [&input](std::chrono::milliseconds time) { return input.pause(time); });
   const int code = ::isatty(STDIN_FILENO) == 1 ? converse(input, session, world.cluster)
                                                : run_script(input, session, world.cluster);
-  bool serving = options.serve && code == kDone && !session.quit();
+  bool serving = options.serve && code == kDone && !session.chat().quit();
   while (serving) serving = input.pause(std::chrono::minutes(1));
   input.while_waiting(nullptr);
   return code;

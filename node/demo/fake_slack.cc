@@ -37,8 +37,8 @@ void introduce_fake_slack(const std::string& url) {
 // At a terminal, a failure is shown and the prompt returns. It ends a script.
 int read_fake_slack_lines(LineInput& input, SocketSession& session) {
   const bool terminal = ::isatty(STDIN_FILENO) == 1;
-  for (int number = 1; !session.quit(); ++number) {
-    const auto text = input.next(session.prompt());
+  for (int number = 1; !session.chat().quit(); ++number) {
+    const auto text = input.next(session.chat().prompt());
     if (!text) break;
     if (!terminal) std::cout << *text << "\n" << std::flush;
     const auto done = session.perform(*text);
@@ -68,7 +68,7 @@ int run_fake_slack(const FakeSlackOptions& options) {
                         [&input](std::chrono::milliseconds time) { return input.pause(time); });
   introduce_fake_slack((*slack)->url());
   const int code = read_fake_slack_lines(input, session);
-  bool serving = options.serve && code == kDone && !session.quit();
+  bool serving = options.serve && code == kDone && !session.chat().quit();
   while (serving) serving = input.pause(std::chrono::minutes(1));
   return code;
 }

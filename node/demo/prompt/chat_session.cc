@@ -20,54 +20,52 @@ constexpr std::chrono::seconds kDemoReplyWithin{1};
 }  // namespace
 
 ChatSession::ChatSession(ChatRoute route, DemoSlack& slack, const DemoProfiles& profiles,
-                         std::ostream& out, bool colours, Pause pause)
-    : fake_slack(slack),
-      sample_profiles(profiles),
-      demo_chat(std::move(route), slack,
-                [this](const HttpAnswer& answer) { print_answer(answer); }),
-      answers(out, colours),
-      wait_for(std::move(pause)) {}
+                         std::ostream& out, bool colours, Pause pause, bool numbers_peers)
+    : slack_(slack),
+      profiles_(profiles),
+      client_(std::move(route), slack, [this](const HttpAnswer& answer) { print_answer(answer); }),
+      answers_(out, colours),
+      pause_(std::move(pause)),
+      numbers_peers_(numbers_peers) {}
 
 void ChatSession::begin_line(const DemoLine& line) {
   const bool keeps =
       std::holds_alternative<ExpectLine>(line) || std::holds_alternative<NothingLine>(line);
-  if (!keeps) answers.stop_watching();
+  if (!keeps) answers_.stop_watching();
 }
 
-std::string ChatSession::prompt() const { return current_user + " #" + channel_ + ": "; }
+std::string ChatSession::prompt() const { return user_ + " #" + channel_ + ": "; }
 
 void ChatSession::print_answer(const HttpAnswer& answer) {
-  if (answer.status == 200 && answer.body.empty()) return answers.forget_answer();
-  answers.answer([&](const TextStyle& style) { return draw_body(answer.body, style); });
+  if (answer.status == 200 && answer.body.empty()) return answers_.forget_answer();
+  answers_.answer([&](const TextStyle& style) { return draw_body(answer.body, style); });
 }
 
-crdt::Result<void> ChatSession::perform_one(const AgainLine& line) {
-  return demo_chat.again(line.peer);
-}
+crdt::Result<void> ChatSession::perform(const AgainLine& line) { return client_.again(line.peer); }
 
-crdt::Result<void> ChatSession::perform_one(const QuitLine&) {
+crdt::Result<void> ChatSession::perform(const QuitLine&) {
   quit_ = true;
   return {};
 }
 
-crdt::Result<void> ChatSession::perform_one(const SleepLine& line) {
-  if (wait_for(line.time)) return {};
+crdt::Result<void> ChatSession::perform(const SleepLine& line) {
+  if (pause_(line.time)) return {};
   return crdt::Error("interrupted");
 }
 
-crdt::Result<void> ChatSession::perform_one(const AsLine& line) {
-  current_user = line.user;
-  answers.say("now typing as " + current_user + " (" + user_id_of(current_user) + ")");
+crdt::Result<void> ChatSession::perform(const AsLine& line) {
+  user_ = line.user;
+  answers_.say("now typing as " + user_ + " (" + user_id_of(user_) + ")");
   return {};
 }
 
-crdt::Result<void> ChatSession::perform_one(const ExpectLine& line) {
-  return answers.expect(line.text, line.wanted, wait_for);
+crdt::Result<void> ChatSession::perform(const ExpectLine& line) {
+  return answers_.expect(line.text, line.wanted, pause_);
 }
 
 ChatActor ChatSession::enter_channel(const AddressedLine& line) {
-  ChatActor actor{user_id_of(line.user.value_or(current_user)), "", line.peer};
-  fake_slack.with([&](DemoSlack::Workspace& workspace) {
+  ChatActor actor{user_id_of(line.user.value_or(user_)), "", line.peer};
+  slack_.with([&](DemoSlack::Workspace& workspace) {
     actor.channel = demo_channel_id(workspace, channel_);
     workspace.directory().at(actor.channel).name = channel_;
     workspace.directory().at(actor.channel).members.insert(actor.user);
@@ -78,7 +76,7 @@ ChatActor ChatSession::enter_channel(const AddressedLine& line) {
 
 ChatSession::Messages ChatSession::visible_messages(const std::string& user) const {
   Messages all;
-  fake_slack.with([&](DemoSlack::Workspace& workspace) {
+  slack_.with([&](DemoSlack::Workspace& workspace) {
     all = workspace.messages(demo_channel_id(workspace, channel_));
     const Messages& direct = workspace.direct_messages(user);
     all.insert(all.end(), direct.begin(), direct.end());
@@ -101,9 +99,9 @@ crdt::Result<void> ChatSession::await_result(int peer, const std::string& user,
                                              const Messages& before) {
   const auto start = read_clock().steady;
   for (;;) {
-    if (!fake_slack.modal(user).is_null()) {
+    if (!slack_.modal(user).is_null()) {
       watch_modal(user);
-      answers.say("fill it in with " + line_prefix(peer) + "submit FIELD=VALUE ...");
+      answers_.say("fill it in with " + line_prefix(peer) + "submit FIELD=VALUE ...");
       return {};
     }
     Messages replies = changed_messages(user, before);
@@ -112,24 +110,24 @@ crdt::Result<void> ChatSession::await_result(int peer, const std::string& user,
     if (!replies.empty()) {
       for (const ChannelMessage& reply : replies) printed_replies_.insert(reply.ts);
       last_reply_ts_ = replies.back().ts;
-      answers.answer(
+      answers_.answer(
           [&](const TextStyle& style) { return draw_channel_messages(replies, style, ""); });
       return {};
     }
     const auto waited = read_clock().steady - start;
     if (waited >= (changed ? kDemoReplyWithin : slack::fake::Views::kTriggerLifetime)) break;
-    if (!wait_for(std::chrono::milliseconds(5))) return crdt::Error("interrupted");
+    if (!pause_(std::chrono::milliseconds(5))) return crdt::Error("interrupted");
   }
-  answers.watch([this, user, before](const TextStyle& style) {
+  answers_.watch([this, user, before](const TextStyle& style) {
     return draw_channel_messages(changed_messages(user, before), style, "nothing has changed yet");
   });
   return {};
 }
 
-crdt::Result<void> ChatSession::perform_one(const SlackLine& line) {
+crdt::Result<void> ChatSession::perform(const SlackLine& line) {
   const ChatActor actor = enter_channel(line);
   const Messages before = visible_messages(actor.user);
-  const auto ts = demo_chat.command(actor, line.command + " " + line.text);
+  const auto ts = client_.command(actor, line.command + " " + line.text);
   if (!ts) return ts.error();
   if (ts->empty()) return await_result(line.peer, actor.user, before);
   last_reply_ts_ = *ts;
@@ -137,14 +135,14 @@ crdt::Result<void> ChatSession::perform_one(const SlackLine& line) {
   return {};
 }
 
-crdt::Result<void> ChatSession::perform_one(const PressLine& line) {
+crdt::Result<void> ChatSession::perform(const PressLine& line) {
   const ChatActor actor = enter_channel(line);
   Messages before = visible_messages(actor.user);
   // The last reply comes first, then other messages from the newest. Earlier replies are skipped.
   std::ranges::sort(before, std::greater(), [&](const ChannelMessage& one) {
     return std::pair(one.ts == last_reply_ts_, one.ts);
   });
-  const auto sent = demo_chat.interact(line.peer, [&](DemoSlack::Workspace& workspace) {
+  const auto sent = client_.interact(line.peer, [&](DemoSlack::Workspace& workspace) {
     crdt::Result<std::string> body = crdt::Error("no message shows the button " + line.label);
     for (const ChannelMessage& message : before) {
       if (message.ts != last_reply_ts_ && printed_replies_.contains(message.ts)) continue;
@@ -159,47 +157,46 @@ crdt::Result<void> ChatSession::perform_one(const PressLine& line) {
   return sent ? await_result(line.peer, actor.user, before) : sent;
 }
 
-crdt::Result<void> ChatSession::perform_one(const SayLine& line) {
+crdt::Result<void> ChatSession::perform(const SayLine& line) {
   const ChatActor actor = enter_channel(line);
   const Messages before = visible_messages(actor.user);
-  const auto events = demo_chat.say(actor, line.text);
+  const auto events = client_.say(actor, line.text);
   if (!events) return events.error();
   if (*events > 1) return await_result(line.peer, actor.user, before);  // One is app_mention.
-  answers.say("posted in #" + channel_);
+  answers_.say("posted in #" + channel_);
   return {};
 }
 
-crdt::Result<void> ChatSession::perform_one(const PinLine& line) {
+crdt::Result<void> ChatSession::perform(const PinLine& line) {
   const ChatActor actor = enter_channel(line);
   std::string ts;
-  for (const ChannelMessage& message : fake_slack.messages(actor.channel)) {
+  for (const ChannelMessage& message : slack_.messages(actor.channel)) {
     const bool matches = message.text.find(escape_typed(line.text)) != std::string::npos;
     if (matches && message.user != slack::fake::kBotUserId) ts = message.ts;
   }
   if (ts.empty())
     return crdt::Error("no message matches in #" + channel_ + "; try " + line_prefix(line.peer) +
                        "say TEXT");
-  const auto events = demo_chat.send_events_of(line.peer, [&](DemoSlack::Workspace& workspace) {
+  const auto events = client_.send_events_of(line.peer, [&](DemoSlack::Workspace& workspace) {
     workspace.people().pin(read_clock().wall, actor.channel, actor.user, ts);
   });
   if (!events) return events.error();
-  answers.say(*events == 0 ? "the message is already pinned" : "the message is pinned");
+  answers_.say(*events == 0 ? "the message is already pinned" : "the message is pinned");
   return {};
 }
 
-crdt::Result<void> ChatSession::perform_one(const ChannelLine& line) {
+crdt::Result<void> ChatSession::perform(const ChannelLine& line) {
   channel_ = line.name;
   std::string id;
-  fake_slack.with(
-      [&](DemoSlack::Workspace& workspace) { id = demo_channel_id(workspace, channel_); });
-  answers.say("switched to #" + channel_ + " (" + id + ")");
+  slack_.with([&](DemoSlack::Workspace& workspace) { id = demo_channel_id(workspace, channel_); });
+  answers_.say("switched to #" + channel_ + " (" + id + ")");
   return {};
 }
 
-crdt::Result<void> ChatSession::perform_one(const ChannelsLine&) {
-  answers.watch([this](const TextStyle&) {
+crdt::Result<void> ChatSession::perform(const ChannelsLine&) {
+  answers_.watch([this](const TextStyle&) {
     std::string out;
-    fake_slack.with([&](DemoSlack::Workspace& workspace) {
+    slack_.with([&](DemoSlack::Workspace& workspace) {
       for (const std::string& id : workspace.channels()) {
         const slack::fake::SlackChannel* channel = workspace.directory().find(id);
         if (channel == nullptr || channel->is_direct()) continue;
@@ -212,10 +209,10 @@ crdt::Result<void> ChatSession::perform_one(const ChannelsLine&) {
   return {};
 }
 
-crdt::Result<void> ChatSession::perform_one(const LookLine&) {
-  answers.watch([this](const TextStyle& style) {
+crdt::Result<void> ChatSession::perform(const LookLine&) {
+  answers_.watch([this](const TextStyle& style) {
     Messages all;
-    fake_slack.with([&](DemoSlack::Workspace& workspace) {
+    slack_.with([&](DemoSlack::Workspace& workspace) {
       all = workspace.messages(demo_channel_id(workspace, channel_));
     });
     std::erase_if(all, [&](const auto& one) { return printed_replies_.contains(one.ts); });
@@ -226,33 +223,33 @@ crdt::Result<void> ChatSession::perform_one(const LookLine&) {
   return {};
 }
 
-crdt::Result<void> ChatSession::perform_one(const DirectLine& line) {
-  answers.watch([this, user = line.user.value_or(current_user)](const TextStyle& style) {
-    return draw_channel_messages(fake_slack.messages(Directory::direct_channel(user_id_of(user))),
+crdt::Result<void> ChatSession::perform(const DirectLine& line) {
+  answers_.watch([this, user = line.user.value_or(user_)](const TextStyle& style) {
+    return draw_channel_messages(slack_.messages(Directory::direct_channel(user_id_of(user))),
                                  style, user + " has no direct messages");
   });
   return {};
 }
 
-crdt::Result<void> ChatSession::perform_one(const ProfileLine& line) {
-  answers.watch([this, user = line.user.value_or(current_user)](const TextStyle&) {
-    return sample_profiles.draw_profile(user);
+crdt::Result<void> ChatSession::perform(const ProfileLine& line) {
+  answers_.watch([this, user = line.user.value_or(user_)](const TextStyle&) {
+    return profiles_.draw_profile(user);
   });
   return {};
 }
 
-crdt::Result<void> ChatSession::perform_one(const SubmitLine& line) {
-  const std::string user = user_id_of(line.user.value_or(current_user));
+crdt::Result<void> ChatSession::perform(const SubmitLine& line) {
+  const std::string user = user_id_of(line.user.value_or(user_));
   slack::fake::ModalInput input;
-  for (const auto& [field, text] : line.fields) input[field] = sample_profiles.photo_or_text(text);
-  if (auto submitted = demo_chat.submit({user, "", line.peer}, input); !submitted) return submitted;
+  for (const auto& [field, text] : line.fields) input[field] = profiles_.photo_or_text(text);
+  if (auto submitted = client_.submit({user, "", line.peer}, input); !submitted) return submitted;
   watch_modal(user);
   return {};
 }
 
 void ChatSession::watch_modal(const std::string& user) {
-  answers.watch(
-      [this, user](const TextStyle& style) { return draw_modal(fake_slack.modal(user), style); });
+  answers_.watch(
+      [this, user](const TextStyle& style) { return draw_modal(slack_.modal(user), style); });
 }
 
 }  // namespace node::cli

@@ -8,8 +8,9 @@
 
 namespace node::cli {
 DemoSession::DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& personas,
-                         DemoControls& controls, std::ostream& out, bool colours, Pause pause)
-    : ChatSession(route_to(cluster), slack, personas, out, colours, std::move(pause)),
+                         DemoControls& controls, std::ostream& out, bool colours,
+                         ChatSession::Pause pause)
+    : chat_(route_to(cluster), slack, personas, out, colours, std::move(pause), true),
       cluster_(cluster),
       personas_(personas),
       controls_(controls) {}
@@ -17,24 +18,31 @@ DemoSession::DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& p
 crdt::Result<void> DemoSession::perform_one(const ControlLine auto& line) {
   const auto report = controls_.perform(line);
   if (!report) return report.error();
-  answers.say(*report);
+  chat_.answers().say(*report);
   return {};
 }
 
 crdt::Result<void> DemoSession::perform(const DemoLine& line) {
-  begin_line(line);
-  return std::visit([this](const auto& one) { return perform_one(one); }, line);
+  chat_.begin_line(line);
+  const auto dispatch = [this](const auto& one) {
+    if constexpr (requires { chat_.perform(one); }) {
+      return chat_.perform(one);
+    } else {
+      return perform_one(one);
+    }
+  };
+  return std::visit(dispatch, line);
 }
 
 crdt::Result<void> DemoSession::perform_one(const AlertLine& line) {
   const auto report = controls_.perform(line);
   if (!report) return report.error();
-  answers.answer([&](const TextStyle&) { return *report; });
+  chat_.answers().answer([&](const TextStyle&) { return *report; });
   return {};
 }
 
 crdt::Result<void> DemoSession::perform_one(const StatusLine&) {
-  answers.watch([this](const TextStyle& style) { return draw_status(style); });
+  chat_.answers().watch([this](const TextStyle& style) { return draw_status(style); });
   return {};
 }
 
@@ -86,28 +94,31 @@ std::string DemoSession::draw_status(const TextStyle& style) {
   return out + paint(style, "33", differ + name_of(hashes.front().first));
 }
 
-crdt::Result<void> DemoSession::perform_one(const WaitLine&) { return cluster_.settle(wait_for); }
+crdt::Result<void> DemoSession::perform_one(const WaitLine&) {
+  return cluster_.settle(chat_.pause());
+}
 
 crdt::Result<void> DemoSession::perform_one(const HelpLine&) {
-  answers.print_plain(demo_help());
+  chat_.answers().print_plain(demo_help());
   return {};
 }
 
 crdt::Result<void> DemoSession::perform_one(const EmojiLine& line) {
-  const std::string user = line.user.value_or(current_user);
+  const std::string user = line.user.value_or(chat_.user());
   const std::string before = personas_.draw_profile(user);
   if (auto set = personas_.set_status(line.peer, user, line.emoji); !set) return set;
-  answers.print("before  " + before);
-  answers.watch(
+  chat_.answers().print("before  " + before);
+  chat_.answers().watch(
       [this, user](const TextStyle&) { return "after   " + personas_.draw_profile(user); });
-  if (const std::string hint = personas_.hint(line.peer, user); !hint.empty()) answers.say(hint);
+  if (const std::string hint = personas_.hint(line.peer, user); !hint.empty())
+    chat_.answers().say(hint);
   return {};
 }
 
 crdt::Result<void> DemoSession::perform_one(const ConnectLine& line) {
-  const std::string user = line.user.value_or(current_user);
+  const std::string user = line.user.value_or(chat_.user());
   if (auto connected = personas_.connect(line.peer, user); !connected) return connected;
-  answers.say(user + " followed the consent link and pressed Allow");
+  chat_.answers().say(user + " followed the consent link and pressed Allow");
   return {};
 }
 

@@ -12,19 +12,16 @@
 
 namespace node::cli {
 
-class DemoSession : public ChatSession {
+class DemoSession {
  public:
   DemoSession(DemoCluster& cluster, DemoSlack& slack, DemoPersonas& personas,
-              DemoControls& controls, std::ostream& out, bool colours, Pause pause);
+              DemoControls& controls, std::ostream& out, bool colours, ChatSession::Pause pause);
 
   [[nodiscard]] crdt::Result<void> perform(const DemoLine& line);
 
- private:
-  [[nodiscard]] std::string line_prefix(int peer) const override {
-    return std::to_string(peer) + "> ";
-  }
+  [[nodiscard]] const ChatSession& chat() const { return chat_; }
 
-  using ChatSession::perform_one;
+ private:
   [[nodiscard]] crdt::Result<void> perform_one(const ControlLine auto& line);
   [[nodiscard]] crdt::Result<void> perform_one(const AlertLine& line);
   [[nodiscard]] crdt::Result<void> perform_one(const StatusLine&);
@@ -38,6 +35,7 @@ class DemoSession : public ChatSession {
   [[nodiscard]] std::string draw_peer(int peer, const TextStyle& style,
                                       const crdt::Result<PeerStatus>& status, bool equal);
 
+  ChatSession chat_;
   DemoCluster& cluster_;
   DemoPersonas& personas_;
   DemoControls& controls_;

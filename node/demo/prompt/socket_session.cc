@@ -87,57 +87,66 @@ crdt::Result<ConsentRoute> consent_route_in(const std::string& blocks) {
 }  // namespace
 
 SocketSession::SocketSession(DemoSlack& slack, const DemoProfiles& profiles, std::ostream& out,
-                             bool colours, const Pause& pause)
-    : ChatSession(route_over_socket(slack, pause), slack, profiles, out, colours, pause) {}
+                             bool colours, const ChatSession::Pause& pause)
+    : chat_(route_over_socket(slack, pause), slack, profiles, out, colours, pause, false),
+      slack_(slack),
+      profiles_(profiles) {}
 
 crdt::Result<void> SocketSession::perform(std::string_view text) {
   const auto line = parse_socket_line(text);
   if (!line) return line.error();
-  begin_line(*line);
-  return std::visit([this](const auto& one) { return perform_one(one); }, *line);
+  chat_.begin_line(*line);
+  const auto dispatch = [this](const auto& one) {
+    if constexpr (requires { chat_.perform(one); }) {
+      return chat_.perform(one);
+    } else {
+      return perform_one(one);
+    }
+  };
+  return std::visit(dispatch, *line);
 }
 
 crdt::Result<void> SocketSession::perform_one(const StatusLine&) {
-  answers.watch([this](const TextStyle&) {
-    return plural(fake_slack.socket_connections(), "peer") + " connected";
+  chat_.answers().watch([this](const TextStyle&) {
+    return plural(slack_.socket_connections(), "peer") + " connected";
   });
   return {};
 }
 
 crdt::Result<void> SocketSession::perform_one(const HelpLine&) {
-  answers.print_plain(help());
+  chat_.answers().print_plain(help());
   return {};
 }
 
 crdt::Result<void> SocketSession::perform_one(const EmojiLine& line) {
-  const std::string user = line.user.value_or(current_user);
-  const std::string before = sample_profiles.draw_profile(user);
-  const slack::fake::SlackUser old = fake_slack.profile(user_id_of(user));
-  const auto sent = demo_chat.send_events_of(line.peer, [&](DemoSlack::Workspace& workspace) {
+  const std::string user = line.user.value_or(chat_.user());
+  const std::string before = profiles_.draw_profile(user);
+  const slack::fake::SlackUser old = slack_.profile(user_id_of(user));
+  const auto sent = chat_.client().send_events_of(line.peer, [&](DemoSlack::Workspace& workspace) {
     workspace.users().set_status(read_clock().wall, old.id, line.emoji);
   });
   if (!sent) return sent.error();
-  answers.print("before  " + before);
+  chat_.answers().print("before  " + before);
   const auto deadline = read_clock().steady + kProfileChangeWithin;
-  while (fake_slack.profile(old.id).name == old.name && read_clock().steady < deadline) {
-    if (!wait_for(kSocketPollEvery)) return crdt::Error("interrupted");
+  while (slack_.profile(old.id).name == old.name && read_clock().steady < deadline) {
+    if (!chat_.pause()(kSocketPollEvery)) return crdt::Error("interrupted");
   }
-  answers.watch(
-      [this, user](const TextStyle&) { return "after   " + sample_profiles.draw_profile(user); });
+  chat_.answers().watch(
+      [this, user](const TextStyle&) { return "after   " + profiles_.draw_profile(user); });
   return {};
 }
 
 crdt::Result<void> SocketSession::perform_one(const ConnectLine& line) {
-  const std::string user = line.user.value_or(current_user);
-  const std::string id = enter_channel(line).user;
-  const Messages before = visible_messages(id);
-  if (auto typed = perform_one(SlackLine{{line}, "/persona", "connect"}); !typed) return typed;
+  const std::string user = line.user.value_or(chat_.user());
+  const std::string id = chat_.enter_channel(line).user;
+  const ChatSession::Messages before = chat_.visible_messages(id);
+  if (auto typed = chat_.perform(SlackLine{{line}, "/persona", "connect"}); !typed) return typed;
   std::string blocks;
-  for (const auto& message : changed_messages(id, before)) blocks += message.blocks;
+  for (const auto& message : chat_.changed_messages(id, before)) blocks += message.blocks;
   const auto route = consent_route_in(blocks);
   if (!route) return route.error();
   if (auto allowed = DemoSlack::consent(id, *route); !allowed) return allowed;
-  answers.say(user + " followed the consent link and pressed Allow");
+  chat_.answers().say(user + " followed the consent link and pressed Allow");
   return {};
 }
 

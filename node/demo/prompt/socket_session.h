@@ -11,19 +11,18 @@
 
 namespace node::cli {
 
-class SocketSession : public ChatSession {
+class SocketSession {
  public:
   SocketSession(DemoSlack& slack, const DemoProfiles& profiles, std::ostream& out, bool colours,
-                const Pause& pause);
+                const ChatSession::Pause& pause);
 
   [[nodiscard]] crdt::Result<void> perform(std::string_view text);
 
   [[nodiscard]] static std::string_view help();
 
- private:
-  [[nodiscard]] std::string line_prefix(int) const override { return ""; }
+  [[nodiscard]] const ChatSession& chat() const { return chat_; }
 
-  using ChatSession::perform_one;
+ private:
   // The lines that control the demo's own peers.
   template <class Line>
   [[nodiscard]] crdt::Result<void> perform_one(const Line&) {
@@ -33,6 +32,10 @@ class SocketSession : public ChatSession {
   [[nodiscard]] crdt::Result<void> perform_one(const HelpLine&);
   [[nodiscard]] crdt::Result<void> perform_one(const EmojiLine& line);
   [[nodiscard]] crdt::Result<void> perform_one(const ConnectLine& line);
+
+  ChatSession chat_;
+  DemoSlack& slack_;
+  const DemoProfiles& profiles_;
 };
 
 }  // namespace node::cli
