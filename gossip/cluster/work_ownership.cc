@@ -10,7 +10,16 @@ namespace gossip {
 
 bool WorkOwnership::update(crdt::Instant now, bool eligible) {
   const bool synchronized = peers_.synchronized();
+  const bool announced = readiness_.announced();
   readiness_.update(now, {willing_ && eligible, synchronized || caught_up(), synchronized});
+  if (readiness_.announced() && !announced) {
+    if (std::exchange(was_ready_, true) || self_.config.starts > 1) ++takeovers_;
+  }
+  if (std::vector<MemberId> ready = candidates({}); ready != candidates_) {
+    const auto left = [&](const MemberId& id) { return std::ranges::count(ready, id) == 0; };
+    if (std::ranges::any_of(candidates_, left)) ++takeovers_;
+    candidates_ = std::move(ready);
+  }
   return readiness_.announced();
 }
 

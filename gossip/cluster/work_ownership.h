@@ -27,11 +27,13 @@ class WorkOwnership {
   [[nodiscard]] bool update(crdt::Instant now, bool eligible);
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const { return readiness_.wake_at(); }
 
-  // See the methods on_duty(), owner_rank(), has_substitute() and all_support() of Peer.
+  // See the methods on_duty(), owner_rank(), has_substitute(), all_support() and takeovers() of
+  // Peer.
   [[nodiscard]] bool owns(std::string_view key, const Requirement& required) const;
   [[nodiscard]] OwnerRank owner_rank(std::string_view key, const Requirement& required) const;
   [[nodiscard]] bool has_substitute() const;
   [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
+  [[nodiscard]] std::uint64_t takeovers() const { return takeovers_; }
 
  private:
   // A link may have closed earlier in this batch, after readiness was last updated.
@@ -46,6 +48,9 @@ class WorkOwnership {
   const FailureDetector& detector_;
   bool willing_ = true;
   Readiness readiness_;
+  bool was_ready_ = false;            // At any time since this node started.
+  std::vector<MemberId> candidates_;  // At the previous update().
+  std::uint64_t takeovers_ = 0;
 };
 
 }  // namespace gossip

@@ -238,6 +238,7 @@ bool Peer::all_support(std::string_view feature, std::uint16_t version) const {
   return parts_->ownership.all_support(feature, version);
 }
 bool Peer::has_substitute() const { return parts_->ownership.has_substitute(); }
+std::uint64_t Peer::takeovers() const { return parts_->ownership.takeovers(); }
 
 std::vector<PeerStatus> Peer::status() const { return parts_->status.build(last_event_); }
 const Roster& Peer::roster() const { return parts_->roster; }

@@ -124,6 +124,9 @@ class Peer : public PeerLimits {
   [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
   // Whether another ready member could own all the work that this one can.
   [[nodiscard]] bool has_substitute() const;
+  // Counts the times that this peer may have received work in progress: another peer stopped being
+  // ready, or this one became ready again.
+  [[nodiscard]] std::uint64_t takeovers() const;
 
   // --- Status ---
 

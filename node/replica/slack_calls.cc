@@ -12,8 +12,6 @@ constexpr int kFailuresToStepAside = 3;
 constexpr std::chrono::seconds kAsideMin{1};
 // Each return of a peer that still fails delays work by a few seconds.
 constexpr std::chrono::minutes kAsideMax{10};
-// Longer than one turn when failing peers pass their work around.
-constexpr std::chrono::minutes kNoBurstAfterAside{1};
 
 }  // namespace
 
@@ -24,15 +22,11 @@ slack::ClusterView cluster_view(const ReplicaCore& core) {
   return {1 + reach.others, 1 + (complete ? reach.others : reach.linked), core.letter()};
 }
 
-// After a restart or the loss of a peer, this Replica may take over work whose previous owner has
-// just used the burst. The same holds while Slack fails for everybody and peers step aside in turn.
+// The previous owner of the work may have just used the burst.
 void SlackCalls::watch_takeovers(crdt::Instant now) {
   if (!enabled()) return;
-  const std::size_t linked = core_.peer->reach().linked;
-  const bool takes_over = linked_ ? linked < *linked_ : core_.config.gossip.starts > 1;
-  if (aside_since_) no_burst_until_ = now + kNoBurstAfterAside;
-  if (takes_over || now < no_burst_until_) budget_.forfeit_bursts(now);
-  linked_ = linked;
+  const std::uint64_t takeovers = core_.peer->takeovers();
+  if (std::exchange(takeovers_, takeovers) != takeovers) budget_.forfeit_bursts(now);
 }
 
 crdt::Instant SlackCalls::next_at(crdt::Instant now, const slack::CallTarget& target) {

@@ -71,11 +71,10 @@ class SlackCalls {
   std::uint64_t next_id_;
   std::map<ApiCallId, InFlight> in_flight_;
   slack::RateBudget budget_;
-  std::optional<std::size_t> linked_;  // Linked peers at the end of the previous batch.
+  std::uint64_t takeovers_ = 0;  // At the end of the previous batch.
   std::map<OutageKey, Outage> outages_;
   int failures_in_a_row_ = 0;  // Of the transport or the configured bot token.
   std::optional<crdt::Instant> aside_since_;
-  crdt::Instant no_burst_until_ = crdt::Instant::min();
   std::uint64_t sent_ = 0;
   std::uint64_t rate_limited_ = 0;
   std::uint64_t unanswered_ = 0;
