@@ -7,6 +7,11 @@ if(MUSTER_SANITIZE STREQUAL "address")
   add_compile_options(-fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
                       $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
   add_link_options(-fsanitize=address,undefined)
+  # UBSan's pointer checks inside library headers cost a quarter of the compile time. ASan still
+  # checks every access there, and UBSan still checks the arithmetic.
+  file(CONFIGURE OUTPUT ubsan_ignore.txt
+       CONTENT "[null|alignment|vptr|pointer-overflow|object-size|function]\nsrc:/usr/*\n")
+  add_compile_options($<$<CXX_COMPILER_ID:Clang>:-fsanitize-ignorelist=ubsan_ignore.txt>)
 elseif(MUSTER_SANITIZE STREQUAL "thread")
   add_compile_options(-fsanitize=thread -fno-omit-frame-pointer -Wno-tsan)  # Asio uses fences.
   add_link_options(-fsanitize=thread)

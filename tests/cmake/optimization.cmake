@@ -34,12 +34,6 @@ elseif(NOT optimized)
   list(FILTER optimized EXCLUDE REGEX "_test$|^cluster_support$")
 endif()
 
-# Unoptimized code spends most of its time in calls of trivial library functions. Inlining only those
-# brings most of the gain for about half of the cost.
-foreach(library ${MUSTER_OPTIMIZE_ONLY})
-  target_compile_options(${library} PRIVATE "$<$<CXX_COMPILER_ID:Clang>:SHELL:-mllvm -inline-threshold=25>")
-endforeach()
-
 foreach(target ${product_targets} ${test_targets})
   get_target_property(type ${target} TYPE)
   if(target IN_LIST optimized OR NOT type MATCHES "EXECUTABLE|STATIC_LIBRARY")
