@@ -19,7 +19,22 @@ crdt::Result<TlsTrust> TlsTrust::load(const std::string& ca_file) {
                      (ca_file.empty() ? "the system" : ca_file));
 }
 
+crdt::Result<TlsTrust> TlsTrust::load_when_needed(const std::string& ca_file) {
+  if (!ca_file.empty()) return load(ca_file);
+  TlsTrust trust;
+  trust.store_.reset(X509_STORE_new(), X509_STORE_free);
+  CHECK(trust.store_ != nullptr);
+  trust.deferred_ = std::make_shared<std::once_flag>();
+  return trust;
+}
+
 bool TlsTrust::install(SSL_CTX* context) const {
+  if (deferred_) {
+    std::call_once(*deferred_, [this] {
+      X509_STORE_set_default_paths(store_.get());  // After a failure, no server is trusted.
+      ERR_clear_error();
+    });
+  }
   return store_ != nullptr && SSL_CTX_set1_verify_cert_store(context, store_.get()) == 1;
 }
 

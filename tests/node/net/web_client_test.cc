@@ -173,7 +173,7 @@ TEST_F(WebClientTest, ReplacesATlsConnectionThatClosedWhileIdle) {
   const tests::TemporaryFolder folder;
   std::ofstream(folder.path() / "ca.pem") << tls.certificate();
   const ScopedVariable authorities("SSL_CERT_FILE", folder.path() / "ca.pem");
-  options.trust = node::TlsTrust::load().value();
+  options.trust = node::TlsTrust::load_when_needed("").value();
   std::promise<void> idle, closed;
   const LoopbackServer server([&](int socket, int number) {
     const auto connection = tls.accept(socket);
