@@ -78,9 +78,27 @@ struct Operate : testing::Test {
             .peer = peer};
   }
 
+  // A new peer is ready once it has caught up with one other. Replies on the rest wait for it only
+  // after it has reached the end of their logs too.
+  void wait_until_level(const std::string& name) {
+    const auto level = [&](const std::string& from, const std::string& to) {
+      const auto status = cluster.status(from);
+      return status && std::ranges::any_of(status->peers, [&](const auto& link) {
+               return link.name == to && link.state == "linked" && link.lag == 0;
+             });
+    };
+    const auto status = cluster.status(name);
+    ASSERT_TRUE(status) << status.error().message;
+    for (const auto& other : status->peers) {
+      ASSERT_TRUE(RosterCluster::eventually([&] { return level(name, other.name); })) << other.name;
+      ASSERT_TRUE(RosterCluster::eventually([&] { return level(other.name, name); })) << other.name;
+    }
+  }
+
   // While people go on.
-  void wait_until_served_by(int place) {
+  void wait_until_served_by(const std::string& name, int place) {
     ASSERT_TRUE(proxy->wait_until(place, true)) << "place " << place;
+    ASSERT_NO_FATAL_FAILURE(wait_until_level(name));
     people->go_on_for(kCommands);
   }
 
@@ -90,7 +108,7 @@ struct Operate : testing::Test {
     cluster.take_over(name, old);
     history.note(name + " comes in place of " + old);
     ASSERT_NO_FATAL_FAILURE(join(name));
-    ASSERT_NO_FATAL_FAILURE(wait_until_served_by(place));
+    ASSERT_NO_FATAL_FAILURE(wait_until_served_by(name, place));
   }
 
   void remove(const std::string& name) {
@@ -132,7 +150,7 @@ struct Operate : testing::Test {
     ASSERT_EQ(restored.code, 0) << restored.output;
     history.note("d is restored");
     ASSERT_TRUE(cluster.serve("d"));
-    ASSERT_NO_FATAL_FAILURE(wait_until_served_by(4));
+    ASSERT_NO_FATAL_FAILURE(wait_until_served_by("d", 4));
   }
 
   void stop(const std::string& name, int place) {
@@ -192,7 +210,7 @@ struct Operate : testing::Test {
 TEST_F(Operate, NothingIsLostAndNobodyFailsWhilePeersJoinLeaveDieAreRestoredAndRestarted) {
   history.note("e joins");
   ASSERT_NO_FATAL_FAILURE(join("e"));
-  ASSERT_NO_FATAL_FAILURE(wait_until_served_by(5));
+  ASSERT_NO_FATAL_FAILURE(wait_until_served_by("e", 5));
   ASSERT_NO_FATAL_FAILURE(drain_and_remove_b());
   ASSERT_NO_FATAL_FAILURE(come_in_place_of("b", "b-again", 2, 'f'));
   ASSERT_NO_FATAL_FAILURE(lose_c());
