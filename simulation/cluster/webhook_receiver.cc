@@ -2,11 +2,13 @@
 
 #include <utility>
 
+#include "crdt/base/hash64.h"
+
 namespace simulation {
 
 std::optional<Duration> WebhookReceiver::blocked_for(std::size_t sender,
                                                      const slack::HttpCall& call) const {
-  Dice route(seed_, "route to " + call.url);
+  Dice route(seed_, "webhook route", crdt::hash64(call.url));
   if (nodes_ < 2 || route.below(2 * nodes_) != sender) return std::nullopt;
   return route.chance(1, 2) ? Duration(call.timeout) : Duration(2ms);
 }
