@@ -66,6 +66,8 @@ function(muster_library name sources)
   muster_unity(${name})
 endfunction()
 
+add_custom_target(schemas)  # Generates the code of all schemas.
+
 # Compiles every Cap'n Proto schema of `folder` into `target`; "<folder>/<schema>.h" is the header.
 function(muster_schemas target folder)
   file(GLOB schemas CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/${folder}/*.capnp)
@@ -74,6 +76,10 @@ function(muster_schemas target folder)
   set(CAPNPC_IMPORT_DIRS ${CMAKE_SOURCE_DIR})
   file(MAKE_DIRECTORY ${CAPNPC_OUTPUT_DIR}/${folder})
   capnp_generate_cpp(generated headers ${schemas})
+  string(MAKE_C_IDENTIFIER schemas_${folder} generator)
+  add_custom_target(${generator} DEPENDS ${generated} ${headers})
+  add_dependencies(schemas ${generator})
+  add_dependencies(${target} ${generator})
   set_source_files_properties(${generated} PROPERTIES COMPILE_OPTIONS -w)
   target_sources(${target} PRIVATE ${generated} ${headers})
   target_include_directories(${target} SYSTEM PUBLIC ${CAPNPC_OUTPUT_DIR})

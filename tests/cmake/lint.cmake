@@ -1,10 +1,23 @@
-# The targets of `./run lint`: headers_alone and tidy. Neither is part of `all`.
+# The targets of `./run lint`: headers_alone, product_syntax and tidy. None is part of `all`.
 if(MUSTER_FUZZ)
   return()
 endif()
 
 set(lint_folders crdt gossip slack node simulation tests)
-set(lint_libraries demo simulation maelstrom test_support rapidcheck_gtest)
+
+# Adds a target that compiles the further arguments with the settings of Muster's libraries. It does
+# not link those, because that would build them.
+function(muster_lint_target target)
+  add_library(${target} OBJECT EXCLUDE_FROM_ALL ${ARGN})
+  set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
+  target_compile_options(${target} PRIVATE -O0 -g0)
+  foreach(library demo simulation maelstrom test_support rapidcheck_gtest)
+    set(property $<TARGET_PROPERTY:${library},INTERFACE)
+    target_include_directories(${target} SYSTEM PRIVATE ${property}_INCLUDE_DIRECTORIES>)
+    target_compile_definitions(${target} PRIVATE ${property}_COMPILE_DEFINITIONS>)
+  endforeach()
+  add_dependencies(${target} schemas)
+endfunction()
 
 # Sets `variable` to the project's files with the given extension, relative to the root.
 function(muster_lint_files variable extension)
@@ -50,10 +63,7 @@ endforeach()
 add_custom_target(headers_alone)
 foreach(common ${common_headers} none)
   string(MAKE_C_IDENTIFIER headers_alone_${common} target)
-  add_library(${target} OBJECT EXCLUDE_FROM_ALL ${header_files_${common}})
-  set_target_properties(${target} PROPERTIES UNITY_BUILD OFF OPTIMIZE_DEPENDENCIES ON)
-  target_compile_options(${target} PRIVATE -O0 -g0)
-  target_link_libraries(${target} PRIVATE ${lint_libraries})
+  muster_lint_target(${target} ${header_files_${common}})
   if(NOT common STREQUAL "none")
     target_precompile_headers(${target} PRIVATE <${common}>)
   endif()
@@ -110,8 +120,12 @@ foreach(unit ${tidy_units})
 endforeach()
 
 # Never built. It adds the units to compile_commands.json.
-add_library(tidy_files OBJECT EXCLUDE_FROM_ALL ${tidy_files})
-set_target_properties(tidy_files PROPERTIES UNITY_BUILD OFF)
-target_link_libraries(tidy_files PRIVATE ${lint_libraries})
+muster_lint_target(tidy_files ${tidy_files})
 add_custom_target(tidy DEPENDS ${tidy_stamps})
-add_dependencies(tidy test_support)  # Generates all schema headers.
+add_dependencies(tidy schemas)
+
+# The tests are built with clang, so product_syntax checks that the package's compiler accepts the
+# product too.
+list(FILTER tidy_files EXCLUDE REGEX "/tidy/tests/")
+muster_lint_target(product_syntax ${tidy_files})
+target_compile_options(product_syntax PRIVATE -fsyntax-only)
