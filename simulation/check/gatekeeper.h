@@ -1,8 +1,8 @@
 // Gatekeeper: knows who was removed from a run's cluster and whose token was revoked, and sees that
 // they stay out.
 //
-// Shape    fed by whoever gives the orders (simulation/operators/operators.h); looks at stores and links
-//          each second, and at what peers answer in the end.
+// Shape    fed by whoever gives the orders (simulation/operators/operators.h); looks at stores and
+//          links each second, and at what peers answer in the end.
 // Laws     a second after a peer's store has a removal, that peer says no more to the removed key
 //          than a handshake takes; a peer that took a revocation never takes that name's tokens.
 //          What two nodes share that each should have for itself is flagged. What only a lost disk

@@ -1,5 +1,5 @@
-// A feature's traffic and its checks in a simulation run. To add one, implement Workload, list it in
-// make_workloads(), and add its steps to Plan and for_each_step_list().
+// A feature's traffic and its checks in a simulation run. To add one, implement Workload, list it
+// in make_workloads(), and add its steps to Plan and for_each_step_list().
 #pragma once
 
 #include <functional>

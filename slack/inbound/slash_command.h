@@ -25,7 +25,8 @@ using FieldReader = std::function<std::string_view(std::string_view name)>;
   return id.starts_with('U') || id.starts_with('W');
 }
 
-// Reads a typed id, and returns it in upper case. `kinds` lists its possible first letters: "UW" for a user and "TE" for a workspace. An id has 2 to 32 letters and digits, so an empty field is an error here.
+// Reads a typed id, and returns it in upper case. `kinds` lists its possible first letters: "UW"
+// for a user and "TE" for a workspace. An id has 2 to 32 letters and digits.
 // Lower case is accepted only with a digit, so that a name such as "wendy" is refused.
 [[nodiscard]] crdt::Result<std::string> parse_id(std::string_view text, std::string_view kinds);
 

@@ -13,7 +13,7 @@ namespace {
 using std::chrono::milliseconds;
 
 constexpr std::chrono::seconds kRetryAfterMax{3'600};
-// By the monotonic clock, so that neither a long partition nor a wrong date loses a message untried.
+// By the monotonic clock, so that a long partition or a wrong date loses no message untried.
 constexpr std::chrono::seconds kTriedForMin{3'600};
 constexpr int kFailuresOfAnOutage = 3;
 // These keep Slack's requests from waiting for a long outbox.

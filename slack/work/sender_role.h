@@ -1,7 +1,7 @@
 // Decides which peer sends a destination's messages.
 //
-// The peers form a ring in the order of FeatureContext::owner_rank(). The *owner* is the peer that the
-// ledger's hand-over count selects, starting from the first. An owner that cannot reach the
+// The peers form a ring in the order of FeatureContext::owner_rank(). The *owner* is the peer that
+// the ledger's hand-over count selects, starting from the first. An owner that cannot reach the
 // receiver raises the count, and the next peer stays the owner for as long as it can reach it.
 //
 // The other peers are *standbys*. They send a message only if the owner neglects it.
