@@ -50,12 +50,6 @@ bool Membership::administers(const std::string& installation) const {
 }
 
 void lookup(FeatureContext& context, const Query& query, OnAnswer on_answer) {
-  if (query.mode == Mode::kCached) {
-    const auto person = find_person(context, query.user, query.installation);
-    if (person && !person->name.empty() && !person->stale_at(context.slack_time())) {
-      return on_answer({{ApiVerdict::kDone}, *person});
-    }
-  }
   context.call_soon({query.installation, kUserInfo}, lookup_arguments(query),
                     [&context, query, on_answer = std::move(on_answer)](const ApiOutcome& outcome) {
                       on_answer(finish_lookup(context, query, outcome));

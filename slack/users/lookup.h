@@ -12,15 +12,14 @@
 namespace slack::users {
 
 enum class Mode {
-  kCached,      // Asks Slack only if the directory has no fresh name.
-  kFresh,       // Always asks Slack. Access checks need this.
-  kUnrecorded,  // Always asks Slack, and does not write to the directory.
+  kRecorded,
+  kUnrecorded,  // Does not write to the directory.
 };
 
 struct Query {
   std::string installation;
   std::string user;
-  Mode mode = Mode::kFresh;
+  Mode mode = Mode::kRecorded;
 };
 
 // What Slack says about a user at this moment. It is never stored.
@@ -39,14 +38,14 @@ struct Membership {
 };
 
 struct Answer {
-  ApiOutcome outcome;  // kDone without a body if the directory answered.
-  Person person{};     // From the directory unless Slack answered. Its fields may be empty.
+  ApiOutcome outcome;
+  Person person{};  // From the directory unless Slack answered. Its fields may be empty.
   std::optional<Membership> membership{};  // Set only if Slack answered.
 };
 
 using OnAnswer = std::function<void(const Answer&)>;
 
-// Calls `on_answer` at once if the directory answers, and otherwise as FeatureContext::call_soon().
+// Asks Slack with FeatureContext::call_soon(). To read only the directory, use find_person().
 void lookup(FeatureContext& context, const Query& query, OnAnswer on_answer);
 
 // The two halves of lookup(), for a caller that schedules the kUserInfo call itself.

@@ -66,9 +66,9 @@ void Exporter::find_next_name(const JobPtr& job) {
     find_next_name(job);
   };
   if (id != job->channel) {
-    return users::lookup(
-        context_, {installation, id, users::Mode::kCached},
-        [named](const users::Answer& user) { named(user.person.name, user.outcome); });
+    return users::lookup(context_, {installation, id}, [named](const users::Answer& user) {
+      named(user.person.name, user.outcome);
+    });
   }
   context_.call_soon({installation, kChannelInfo}, json_text({{"channel", id}}),
                      [named](const ApiOutcome& outcome) {

@@ -40,13 +40,19 @@ TEST(ApiPeople, EveryPeerKnowsNamesAfterARestartWhileSlackIsDown) {
   }
 }
 
-TEST(ApiPeople, AnExportNeedsNoLookupForKnownNames) {
+TEST(ApiPeople, AnExportHasCurrentNamesOrElseThoseOfTheDirectory) {
   ApiTeam team;
   team.ir("declare Checkout is down");
   team.ir("lead <@U2>");
   team.run();
+  team.slack.users().add({.id = "U2", .real_name = "Roberta"});
+  EXPECT_THAT(team.exported(), HasSubstr("Roberta"));
+
   team.rate_limited = "users.info";
-  EXPECT_THAT(team.exported(), HasSubstr("Bob"));
+  team.ir("export json");
+  team.run(std::chrono::seconds(40));  // Each lookup waits for the rate limit first.
+  const auto& file = team.slack.direct_messages("U1").back().files.at(0);
+  EXPECT_THAT(file.bytes, testing::AllOf(testing::StartsWith("{"), HasSubstr("Roberta")));
 }
 
 TEST(ApiPeople, WritesAnEntryOnlyWhenItChanges) {
