@@ -186,6 +186,7 @@ struct Changed {
   bool already = false;      // It was removed before.
   bool nobody_left = false;  // No other peer is active.
   bool counts = true;        // Nobody signed a later entry meanwhile.
+  bool last = false;         // All other peers were removed before.
 };
 
 crdt::Result<Changed> change(const PeersOptions& options, AdminClient& client,
@@ -219,9 +220,11 @@ crdt::Result<Changed> change(const PeersOptions& options, AdminClient& client,
   const bool others = std::any_of(peers.begin(), peers.end(), [&](const Json& other) {
     return other.value("state", "") == "active" && other.value("key", "") != peer->value("key", "");
   });
+  const auto remains = [](const Json& other) { return other.value("state", "") != "removed"; };
+  const bool last = std::ranges::count_if(peers, remains) == 1;
   // An older peer tells of the state alone.
   const bool stands = taken->value("state", "") == gossip::name_of(member->state);
-  return Changed{*member, false, !others, taken->value("counts", stands)};
+  return Changed{*member, false, !others, taken->value("counts", stands), last};
 }
 
 // Whoever is changed may itself sign something at the same time, such as that it has joined.
@@ -251,6 +254,10 @@ void say(const Changed& changed, const PeersOptions& options) {
   } else if (!options.letter.empty()) {
     std::cout << name << " now uses the task-number suffix " << member.letter
               << ". Existing tasks keep their numbers.\n";
+  } else if (member.state == RosterState::kRemoved && changed.last) {
+    std::cout << name
+              << " was removed permanently. It was the last peer, so the cluster has ended.\n"
+              << "Its data_dir holds the only copy of the data.\n";
   } else if (member.state == RosterState::kRemoved) {
     std::cout << name << " was removed permanently. "
               << (options.force ? "The data that it had replicated is kept.\n"
@@ -259,12 +266,12 @@ void say(const Changed& changed, const PeersOptions& options) {
   } else if (member.state == RosterState::kDraining) {
     std::cout << name << " is draining. Its /readyz returns 503, but it still serves requests.\n"
               << "To undo this, run muster peers activate.\n";
-    if (changed.nobody_left) {
-      std::cerr
-          << "Warning: no peer is active. Slack's requests will fail until you activate one.\n";
-    }
   } else {
     std::cout << name << " is active.\n";
+  }
+  const bool ended = member.state == RosterState::kRemoved && changed.last;
+  if (changed.nobody_left && member.state != RosterState::kActive && !ended) {
+    std::cerr << "Warning: no peer is active. Slack's requests will fail until you activate one.\n";
   }
 }
 

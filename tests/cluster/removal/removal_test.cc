@@ -75,4 +75,12 @@ TEST_F(SafeRemoval, WaitsForAChangeOnASlowLink) {
               testing::HasSubstr("peer.remove"));
 }
 
+TEST_F(SafeRemoval, SaysWhenNoActivePeerOrNoPeerRemains) {
+  ASSERT_EQ(cluster.operate({"peers", "drain", "a"}).code, 0);
+  EXPECT_THAT(cluster.operate({"peers", "remove", "b"}).output,
+              testing::HasSubstr("Warning: no peer is active"));
+  EXPECT_THAT(cluster.operate({"peers", "remove", "a", "--force"}).output,
+              testing::HasSubstr("the cluster has ended"));
+}
+
 }  // namespace
