@@ -9,6 +9,7 @@
 #include "node/cli/common/status_table.h"
 #include "node/findings/fields.h"
 #include "node/state/metrics.h"
+#include "slack/features.h"
 
 namespace node::cli {
 namespace {
@@ -159,13 +160,22 @@ std::string rejected_section(const nlohmann::json& status) {
   return section.text();
 }
 
+std::string describe_counter(const std::string& name) {
+  for (const auto& feature : slack::make_features()) {
+    for (const slack::CounterInfo& counter : feature->manifest().counters) {
+      if (counter.name == name) return std::string(counter.help);
+    }
+  }
+  return counter_help(name);
+}
+
 std::string counters_section(const nlohmann::json& status) {
   StatusSection section("Counters since startup (zeros omitted)");
   const nlohmann::json& counters = fields::child(status, "counters");
   for (const auto& entry : counters.items()) {
     const std::uint64_t value = fields::count_at(counters, entry.key());
     if (value == 0) continue;
-    std::string description = counter_help(entry.key());
+    std::string description = describe_counter(entry.key());
     if (description.ends_with('.')) description.pop_back();
     section.add(std::to_string(value),
                 description.empty() ? escape_control(entry.key()) : description);
