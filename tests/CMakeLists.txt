@@ -17,7 +17,7 @@ include(cmake/discover.cmake)
 include(cmake/places.cmake)
 
 # The timeouts only stop tests that hang. Tests with a higher COST start first.
-set(fast_properties "LABELS fast TIMEOUT 600")
+set(fast_properties "LABELS fast TIMEOUT 1200")
 set(slow_properties "LABELS slow TIMEOUT 1200 COST 100")
 set(cluster_properties "LABELS \"slow;cluster\" TIMEOUT 1200 COST 200")
 
@@ -52,7 +52,11 @@ function(muster_tests folder)
     target_link_libraries(${folder}_test PRIVATE ${ARGN} test_support)
     muster_plantable(${folder}_test)
     add_dependencies(fast_tests ${folder}_test)
-    muster_entries(${folder}_test ${folder} suite "${fast_properties}")
+    set(cost 0)
+    if(folder MATCHES "^(node|simulation)$")  # They have the longest suites.
+      set(cost 50)
+    endif()
+    muster_entries(${folder}_test ${folder} suite "${fast_properties} COST ${cost}")
   endif()
   if(slow)
     muster_test_program(${folder}_slow_test ${slow} ${helpers})

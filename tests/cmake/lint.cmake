@@ -5,17 +5,19 @@ endif()
 
 set(lint_folders crdt gossip slack node simulation tests)
 
-# Adds a target that compiles the further arguments with the settings of Muster's libraries. It does
-# not link those, because that would build them.
+# The settings of Muster's libraries. Linking the libraries instead would build them.
+foreach(library demo simulation maelstrom test_support rapidcheck_gtest)
+  list(APPEND lint_includes $<TARGET_PROPERTY:${library},INTERFACE_INCLUDE_DIRECTORIES>)
+  list(APPEND lint_definitions $<TARGET_PROPERTY:${library},INTERFACE_COMPILE_DEFINITIONS>)
+endforeach()
+
+# Adds a target that compiles the further arguments with those settings.
 function(muster_lint_target target)
   add_library(${target} OBJECT EXCLUDE_FROM_ALL ${ARGN})
   set_target_properties(${target} PROPERTIES UNITY_BUILD OFF)
   target_compile_options(${target} PRIVATE -O0 -g0)
-  foreach(library demo simulation maelstrom test_support rapidcheck_gtest)
-    set(property $<TARGET_PROPERTY:${library},INTERFACE)
-    target_include_directories(${target} SYSTEM PRIVATE ${property}_INCLUDE_DIRECTORIES>)
-    target_compile_definitions(${target} PRIVATE ${property}_COMPILE_DEFINITIONS>)
-  endforeach()
+  target_include_directories(${target} SYSTEM PRIVATE ${lint_includes})
+  target_compile_definitions(${target} PRIVATE ${lint_definitions})
   add_dependencies(${target} schemas)
 endfunction()
 
@@ -26,49 +28,7 @@ function(muster_lint_files variable extension)
   set(${variable} ${files} PARENT_SCOPE)
 endfunction()
 
-# Sets `variable` to the project headers that `header` includes, directly or indirectly.
-function(muster_included_headers variable header)
-  get_property(found GLOBAL PROPERTY included_by_${header})
-  if(NOT found AND EXISTS ${CMAKE_SOURCE_DIR}/${header})
-    file(STRINGS ${CMAKE_SOURCE_DIR}/${header} found REGEX "^#include \"[^\"]+\"$")
-    list(TRANSFORM found REPLACE "#include \"(.+)\"" "\\1")
-    set_property(GLOBAL PROPERTY included_by_${header} ${found})  # Ends include cycles.
-    foreach(direct ${found})
-      muster_included_headers(indirect ${direct})
-      list(APPEND found ${indirect})
-    endforeach()
-    list(REMOVE_DUPLICATES found)
-    set_property(GLOBAL PROPERTY included_by_${header} ${found})
-  endif()
-  set(${variable} ${found} PARENT_SCOPE)
-endfunction()
-
-# headers_alone checks that every header compiles by itself and can be included twice. To save time,
-# each header uses a precompiled copy of the first common header that it includes anyway, so it sees
-# no extra declarations. `./run lint` reruns CMake to keep this choice current.
-set(common_headers gossip/peer/peer.h crdt/document/document.h crdt/base/result.h)
-muster_lint_files(headers h)
-foreach(header ${headers})
-  set(file ${CMAKE_BINARY_DIR}/headers_alone/${header}.cc)
-  file(CONFIGURE OUTPUT ${file} CONTENT "#include \"${header}\"\n#include \"${header}\"\n")
-  muster_included_headers(included ${header})
-  foreach(common ${common_headers} none)
-    if(common IN_LIST included OR common STREQUAL "none")
-      list(APPEND header_files_${common} ${file})
-      break()
-    endif()
-  endforeach()
-endforeach()
-
-add_custom_target(headers_alone)
-foreach(common ${common_headers} none)
-  string(MAKE_C_IDENTIFIER headers_alone_${common} target)
-  muster_lint_target(${target} ${header_files_${common}})
-  if(NOT common STREQUAL "none")
-    target_precompile_headers(${target} PRIVATE <${common}>)
-  endif()
-  add_dependencies(headers_alone ${target})
-endforeach()
+include(${CMAKE_CURRENT_LIST_DIR}/headers_alone.cmake)
 
 # tidy runs clang-tidy on every source, including the tests. Most of its time goes into library
 # headers, so sources are combined into a few large units. A source belongs to the unit named by the
