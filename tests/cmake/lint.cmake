@@ -60,6 +60,19 @@ foreach(source ${sources})
 endforeach()
 list(REMOVE_DUPLICATES tidy_units)
 
+# Version 22 is twice as fast as earlier ones, because it skips library headers.
+find_program(clang_tidy NAMES clang-tidy-22 clang-tidy NO_CACHE)
+# Cap'n Proto 0.9 relies on a reversed comparison that clang 16 and later no longer consider.
+if(CapnProto_VERSION VERSION_LESS 1.0)
+  set(file ${CMAKE_BINARY_DIR}/tidy/kj_comparison.h)
+  file(CONFIGURE OUTPUT ${file} CONTENT "#pragma clang system_header
+namespace kj {
+class StringPtr;
+bool operator==(const char*, const StringPtr&);
+}\n")
+  set(tidy_options --extra-arg=-include${file})
+endif()
+
 foreach(unit ${tidy_units})
   set(file ${CMAKE_BINARY_DIR}/tidy/${unit}.cc)
   file(CONFIGURE OUTPUT ${file} CONTENT "${tidy_text_${unit}}")
@@ -67,7 +80,7 @@ foreach(unit ${tidy_units})
   # the options go directly to the preprocessor.
   add_custom_command(
     OUTPUT ${file}.ok
-    COMMAND clang-tidy --quiet -p ${CMAKE_BINARY_DIR}
+    COMMAND ${clang_tidy} --quiet -p ${CMAKE_BINARY_DIR} ${tidy_options}
             --extra-arg=-Wno-unknown-warning-option  # The compile command may be for g++.
             --extra-arg=-Wp,-dependency-file,${file}.d,-MT,${file}.ok,-sys-header-deps ${file}
     COMMAND ${CMAKE_COMMAND} -E touch ${file}.ok
@@ -89,3 +102,4 @@ add_dependencies(tidy schemas)
 list(FILTER tidy_files EXCLUDE REGEX "/tidy/tests/")
 muster_lint_target(product_syntax ${tidy_files})
 target_compile_options(product_syntax PRIVATE -fsyntax-only)
+set_target_properties(product_syntax PROPERTIES EXPORT_COMPILE_COMMANDS OFF)  # Or tidy runs twice.
