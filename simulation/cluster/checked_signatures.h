@@ -2,7 +2,7 @@
 // every node checks the same ones, and each of them anew with every start.
 //
 // Shape    simulation/cluster/checked_signatures.cc defines libsodium's
-//          crypto_sign_verify_detached(), whose answer it returns; who calls it does not know. An
+//          crypto_sign_verify_detached(), whose answer it returns; who calls it does not know. A
 //          byte that differs anywhere, in the signature, the text or the key, is another
 //          signature, and is checked. So is it with crypto_sign_ed25519_pk_to_curve25519(), which
 //          takes as long as checking one.

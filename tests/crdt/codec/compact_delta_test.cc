@@ -276,7 +276,7 @@ TEST(CompactDeltaLaw, RandomBytesAreRefusedOrLawful) {
             "");
 }
 
-// A delta with one replica, one leaf and nothing else, from its bytes: what a liar writes by hand.
+// A delta with one replica, one leaf and nothing else, from its bytes, as a faulty peer sends it.
 Bytes by_hand(const Bytes& replica, std::uint64_t after, std::uint64_t rise, const Bytes& leaf) {
   return ByteWriter()
       .varint(1)
