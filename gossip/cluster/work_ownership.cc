@@ -15,10 +15,14 @@ bool WorkOwnership::update(crdt::Instant now, bool eligible) {
   if (readiness_.announced() && !announced) {
     if (std::exchange(was_ready_, true) || self_.config.starts > 1) ++takeovers_;
   }
-  if (std::vector<MemberId> ready = candidates({}); ready != candidates_) {
-    const auto left = [&](const MemberId& id) { return std::ranges::count(ready, id) == 0; };
-    if (std::ranges::any_of(candidates_, left)) ++takeovers_;
-    candidates_ = std::move(ready);
+  const auto& members = detector_.membership().members();
+  const auto has_left = [&](const MemberId& id) {
+    const auto member = members.find(id);
+    return member == members.end() || !is_candidate(id, member->second);
+  };
+  if (std::erase_if(candidates_, has_left) > 0) ++takeovers_;
+  for (const auto& [id, member] : members) {
+    if (is_candidate(id, member)) candidates_.insert(id);
   }
   return readiness_.announced();
 }
@@ -32,18 +36,19 @@ OwnerRank WorkOwnership::owner_rank(std::string_view key, const Requirement& req
   return {members_before(key, members, member_of(self_.key)), members.size(), working()};
 }
 
+bool WorkOwnership::is_candidate(const MemberId& id, const Membership::Member& member) const {
+  if (!member.ready || member.state == Liveness::kDead) return false;
+  if (member.state == Liveness::kAlive) return true;
+  // A linked suspect has usually only answered a probe late, and is still doing its work.
+  const RemotePeer* peer = peers_.find(id);
+  return peer != nullptr && peer->link != nullptr;
+}
+
 std::vector<MemberId> WorkOwnership::candidates(const Requirement& required) const {
   const Membership& membership = detector_.membership();
-  const MemberId self = member_of(self_.key);
-  const auto linked = [&](const MemberId& id) {
-    const RemotePeer* peer = peers_.find(id);
-    return peer != nullptr && peer->link != nullptr;
-  };
-  std::vector<MemberId> ready{self};
+  std::vector<MemberId> ready{member_of(self_.key)};
   for (const auto& [id, member] : membership.members()) {
-    if (!member.ready || member.state == Liveness::kDead) continue;
-    // A linked suspect has usually only answered a probe late, and is still doing its work.
-    if (member.state == Liveness::kAlive || linked(id)) ready.push_back(id);
+    if (is_candidate(id, member)) ready.push_back(id);
   }
   return qualified(std::move(ready), membership.features(), required);
 }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <vector>
 
@@ -38,6 +39,7 @@ class WorkOwnership {
  private:
   // A link may have closed earlier in this batch, after readiness was last updated.
   [[nodiscard]] bool working() const { return readiness_.working() && caught_up(); }
+  [[nodiscard]] bool is_candidate(const MemberId& id, const Membership::Member& member) const;
   // Returns those that meet the requirement among this node and the other ready members.
   [[nodiscard]] std::vector<MemberId> candidates(const Requirement& required) const;
   // Whether every live neighbor has been scanned to the end of its log.
@@ -48,8 +50,8 @@ class WorkOwnership {
   const FailureDetector& detector_;
   bool willing_ = true;
   Readiness readiness_;
-  bool was_ready_ = false;            // At any time since this node started.
-  std::vector<MemberId> candidates_;  // At the previous update().
+  bool was_ready_ = false;         // At any time since this node started.
+  std::set<MemberId> candidates_;  // The other ones, at the previous update().
   std::uint64_t takeovers_ = 0;
 };
 

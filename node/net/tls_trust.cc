@@ -7,10 +7,15 @@
 
 namespace node {
 
-crdt::Result<TlsTrust> TlsTrust::load(const std::string& ca_file) {
+TlsTrust TlsTrust::with_empty_store() {
   TlsTrust trust;
   trust.store_.reset(X509_STORE_new(), X509_STORE_free);
   CHECK(trust.store_ != nullptr);
+  return trust;
+}
+
+crdt::Result<TlsTrust> TlsTrust::load(const std::string& ca_file) {
+  TlsTrust trust = with_empty_store();
   const int loaded = ca_file.empty() ? X509_STORE_set_default_paths(trust.store_.get())
                                      : X509_STORE_load_file(trust.store_.get(), ca_file.c_str());
   ERR_clear_error();
@@ -21,9 +26,7 @@ crdt::Result<TlsTrust> TlsTrust::load(const std::string& ca_file) {
 
 crdt::Result<TlsTrust> TlsTrust::load_when_needed(const std::string& ca_file) {
   if (!ca_file.empty()) return load(ca_file);
-  TlsTrust trust;
-  trust.store_.reset(X509_STORE_new(), X509_STORE_free);
-  CHECK(trust.store_ != nullptr);
+  TlsTrust trust = with_empty_store();
   trust.deferred_ = std::make_shared<std::once_flag>();
   return trust;
 }

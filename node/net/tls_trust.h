@@ -28,6 +28,8 @@ class TlsTrust {
   [[nodiscard]] bool install(SSL_CTX* context) const;
 
  private:
+  [[nodiscard]] static TlsTrust with_empty_store();
+
   std::shared_ptr<X509_STORE> store_;
   std::shared_ptr<std::once_flag> deferred_;  // Set if install() loads the authorities.
 };

@@ -66,7 +66,7 @@ Answer finish_lookup(FeatureContext& context, const Query& query, const ApiOutco
   const nlohmann::json& user = child(body, "user");
   const Person person{real_name_of(user), query.installation, context.slack_time(),
                       string_at(user, "tz")};
-  if (query.mode != Mode::kUnrecorded) store_person(context, query.user, person);
+  if (query.recorded) store_person(context, query.user, person);
   return {outcome, person, membership_of(user)};
 }
 

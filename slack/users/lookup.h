@@ -11,15 +11,10 @@
 
 namespace slack::users {
 
-enum class Mode {
-  kRecorded,
-  kUnrecorded,  // Does not write to the directory.
-};
-
 struct Query {
   std::string installation;
   std::string user;
-  Mode mode = Mode::kRecorded;
+  bool recorded = true;  // Whether the answer is written to the directory.
 };
 
 // What Slack says about a user at this moment. It is never stored.

@@ -242,6 +242,7 @@ crdt::Result<Changed> change_for_good(const PeersOptions& options, AdminClient& 
 void say(const Changed& changed, const PeersOptions& options) {
   const gossip::Member& member = changed.member;
   const std::string name = escape_control(member.name) + " (" + short_key(member.node_key) + ")";
+  const bool ended = member.state == RosterState::kRemoved && changed.last;
   if (options.json) {
     std::cout << Json{{"name", member.name},
                       {"key", gossip::to_hex(member.node_key)},
@@ -254,7 +255,7 @@ void say(const Changed& changed, const PeersOptions& options) {
   } else if (!options.letter.empty()) {
     std::cout << name << " now uses the task-number suffix " << member.letter
               << ". Existing tasks keep their numbers.\n";
-  } else if (member.state == RosterState::kRemoved && changed.last) {
+  } else if (ended) {
     std::cout << name
               << " was removed permanently. It was the last peer, so the cluster has ended.\n"
               << "Its data_dir holds the only copy of the data.\n";
@@ -269,7 +270,6 @@ void say(const Changed& changed, const PeersOptions& options) {
   } else {
     std::cout << name << " is active.\n";
   }
-  const bool ended = member.state == RosterState::kRemoved && changed.last;
   if (changed.nobody_left && member.state != RosterState::kActive && !ended) {
     std::cerr << "Warning: no peer is active. Slack's requests will fail until you activate one.\n";
   }

@@ -160,8 +160,8 @@ std::string rejected_section(const nlohmann::json& status) {
   return section.text();
 }
 
-std::string describe_counter(const std::string& name) {
-  for (const auto& feature : slack::make_features()) {
+std::string describe_counter(const slack::Features& features, const std::string& name) {
+  for (const auto& feature : features) {
     for (const slack::CounterInfo& counter : feature->manifest().counters) {
       if (counter.name == name) return std::string(counter.help);
     }
@@ -172,10 +172,11 @@ std::string describe_counter(const std::string& name) {
 std::string counters_section(const nlohmann::json& status) {
   StatusSection section("Counters since startup (zeros omitted)");
   const nlohmann::json& counters = fields::child(status, "counters");
+  const slack::Features features = slack::make_features();
   for (const auto& entry : counters.items()) {
     const std::uint64_t value = fields::count_at(counters, entry.key());
     if (value == 0) continue;
-    std::string description = describe_counter(entry.key());
+    std::string description = describe_counter(features, entry.key());
     if (description.ends_with('.')) description.pop_back();
     section.add(std::to_string(value),
                 description.empty() ? escape_control(entry.key()) : description);

@@ -91,7 +91,8 @@ void AdminCheck::check_role(const std::string& installation, const std::string& 
     }
     accept(installation, user);
   };
-  users::lookup(context_, {installation, user, users::Mode::kUnrecorded}, described);
+  users::lookup(context_, {.installation = installation, .user = user, .recorded = false},
+                described);
 }
 
 }  // namespace slack::persona

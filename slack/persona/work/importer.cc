@@ -72,8 +72,10 @@ void Importer::download_current_photo(const Job& job) {
     download(job, avatar.url);
   };
   // Removing a persona must leave nothing about its user behind.
-  users::lookup(bench_.context,
-                {job.account.installation, job.account.user, users::Mode::kUnrecorded}, found);
+  users::lookup(
+      bench_.context,
+      {.installation = job.account.installation, .user = job.account.user, .recorded = false},
+      found);
 }
 
 void Importer::finish(const Job& job, const PictureOutcome& outcome) {
