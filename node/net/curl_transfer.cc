@@ -62,7 +62,8 @@ void CurlTransfer::set_route(const std::string& proxy, const TlsTrust& trust) {
   curl_easy_setopt(easy_, CURLOPT_URL, request_.url.c_str());
   set_curl_option(easy_, CURLOPT_PROTOCOLS_STR, "http,https");
   set_curl_option(easy_, CURLOPT_DISALLOW_USERNAME_IN_URL, 1L);
-  set_curl_option(easy_, CURLOPT_PATH_AS_IS, 1L);
+  // libcurl 8.14 refuses to sign with this option. validate() keeps dot segments out instead.
+  set_curl_option(easy_, CURLOPT_PATH_AS_IS, request_.aws_sigv4.empty() ? 1L : 0L);
   // CurlMulti assumes that an idle connection receives nothing, which is not true of HTTP/2.
   set_curl_option(easy_, CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
 
@@ -211,6 +212,9 @@ WebFailure CurlTransfer::failure_after_send(CURLcode code) const {
   switch (code) {
     case CURLE_FILESIZE_EXCEEDED:
       return {Failure::kBadResponse, kResponseTooLong};
+#if CURL_AT_LEAST_VERSION(8, 6, 0)
+    case CURLE_TOO_LARGE:
+#endif
     case CURLE_OUT_OF_MEMORY:  // How libcurl 7.88 reports a header line above its own limit.
       return {Failure::kBadResponse, kHeadersTooLong};
     case CURLE_UNSUPPORTED_PROTOCOL:

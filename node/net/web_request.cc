@@ -27,6 +27,11 @@ bool is_framing_header(const std::string& name) {
          ::strcasecmp(name.c_str(), "transfer-encoding") == 0;
 }
 
+bool has_dot_segment(std::string_view url) {
+  const std::string path = std::string(url.substr(0, url.find('?'))) + '/';
+  return path.find("/./") != std::string::npos || path.find("/../") != std::string::npos;
+}
+
 }  // namespace
 
 bool is_safe_header(const std::string& name, std::string_view value) {
@@ -43,6 +48,9 @@ crdt::Result<void> validate(const WebRequest& request) {
   if (has_control(request.aws_sigv4) || has_control(request.user) ||
       has_control(request.password)) {
     return crdt::Error("invalid credentials");
+  }
+  if (!request.aws_sigv4.empty() && has_dot_segment(request.url)) {
+    return crdt::Error(R"(the path of a signed request cannot contain "." or ".." as a part)");
   }
   for (const auto& [name, value] : request.headers) {
     if (!is_safe_header(name, value)) return crdt::Error("invalid header");

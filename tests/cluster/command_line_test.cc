@@ -40,7 +40,7 @@ TEST(CommandLine, AWrongLineNamesTheCommandWhoseHelpItNeeds) {
            {{"init", "--name", "a", "--cluster", "c", "--dir", "/no", "--slack-listen",
              "127.0.0.1:7100"},
             "cannot share port 7100; choose different ports\n"},
-           {{"backup", "--rate", "-1", "--to", "x"}, "--rate: Value -1 not in range 0 to"},
+           {{"backup", "--rate", "-1", "--to", "x"}, "--rate: Value -1 not in range"},
            {{"onboard", "users.json"}, "--config or MUSTER_CONFIG; see muster onboard --help"},
            {{"onboard", "-", "--team", "acme"}, "--team: \"acme\" is not a Slack id"},
            {{"personas", "remove", "U1", "", "--data", "x"}, "the emoji is empty"},

@@ -210,6 +210,13 @@ TEST_F(WebClientTest, SignsOnlyTheHeadersThatItSends) {
                     HasSubstr("SignedHeaders=host;x-amz-date,"), Not(HasSubstr("secret"))));
 }
 
+TEST_F(WebClientTest, DoesNotSignAPathThatWouldBeRewritten) {
+  for (const char* path : {"/bucket/../other/key", "/bucket/./key", "/bucket/a/..?uploads="}) {
+    EXPECT_THAT(text({.url = url_of(echo) + path, .aws_sigv4 = "aws:amz:eu-west-1:s3"}),
+                HasSubstr("the path of a signed request cannot contain"));
+  }
+}
+
 TEST_F(WebClientTest, ConnectsOnlyToApprovedAddresses) {
   std::string approved;
   options.may_connect = [&](const std::string& address) { return address == approved; };
