@@ -1,6 +1,9 @@
 #include "node/s3/protocol.h"
 
+#include <openssl/evp.h>
+
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <utility>
 
@@ -38,6 +41,22 @@ std::string aws_encode(std::string_view text, std::string_view literal) {
     }
   }
   return out;
+}
+
+// A bucket with Object Lock refuses an upload without a checksum. Every S3 server knows this one.
+void add_content_md5(WebRequest& request) {
+  const std::string& body = request.body;
+  constexpr std::size_t kMd5Bytes = 16;
+  constexpr std::size_t kEncodedBytes = 24;
+  std::array<unsigned char, kMd5Bytes> digest{};
+  // A system in FIPS mode may have no MD5.
+  if (EVP_Q_digest(nullptr, "MD5", "-fips", body.data(), body.size(), digest.data(), nullptr) !=
+      1) {
+    return;
+  }
+  std::array<unsigned char, kEncodedBytes + 1> encoded{};
+  EVP_EncodeBlock(encoded.data(), digest.data(), static_cast<int>(digest.size()));
+  request.headers.emplace_back("Content-MD5", std::string(encoded.begin(), encoded.end() - 1));
 }
 
 // Returns the content of the first such element and advances `xml` past it. The elements read here
@@ -136,6 +155,7 @@ void add_aws_signing(WebRequest& request, std::string_view service, const std::s
   request.user = keys.id;
   request.password = keys.secret;
   request.headers.emplace_back("x-amz-content-sha256", slack::sha256_hex(request.body));
+  if (request.method == "PUT") add_content_md5(request);
   if (!keys.session_token.empty()) {
     request.headers.emplace_back("x-amz-security-token", keys.session_token);
   }

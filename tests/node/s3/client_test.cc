@@ -58,6 +58,11 @@ TEST_F(S3ClientTest, SendsAndSignsThePayloadHash) {
                   signed_hash("e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855")));
 }
 
+TEST_F(S3ClientTest, SendsTheChecksumThatObjectLockRequires) {
+  ASSERT_TRUE(put());
+  EXPECT_THAT(store.requests(), ElementsAre(HasSubstr("Content-MD5: kAFQmDzST7DWlj99KOF/cg==\r")));
+}
+
 TEST_F(S3ClientTest, AWebPageDoesNotConfirmAnUpload) {
   store.respond_with({"200 OK"});
   EXPECT_THAT(put().error().message, HasSubstr("did not confirm"));

@@ -51,7 +51,11 @@ class FakeObjectStore {
     }
     const std::scoped_lock lock(mutex_);
     requests_.push_back(request);
-    const Response response = request.starts_with("POST") ? new_session() : response_;
+    Response response = request.starts_with("POST") ? new_session() : response_;
+    // The bucket has Object Lock, for which the reference of PutObject requires a checksum.
+    if (request.starts_with("PUT") && request.find("\r\nContent-MD5: ") == std::string::npos) {
+      response = {"400 Bad Request", "<Error><Code>InvalidRequest</Code></Error>"};
+    }
     write_all(socket,
               "HTTP/1.1 " + response.head + "\r\nConnection: close\r\n\r\n" + response.body);
   }
