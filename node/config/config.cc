@@ -202,7 +202,7 @@ std::string read_address(slack::ValueReader& section, std::string_view key) {
 }
 
 crdt::Result<nlohmann::json> parse_config(std::string_view text, const std::string& path) {
-  auto json = slack::parse_json_file(text);
+  auto json = slack::parse_edited_file(text);
   if (!json) return crdt::Error(path + ": " + json.error().message);
   if (!json->is_object()) return crdt::Error(path + ": expected an object, {...}");
   return json;

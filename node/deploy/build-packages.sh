@@ -21,6 +21,7 @@ libcapnp-dev: messages and stored values
 libjemalloc-dev: the memory allocator
 liblmdb-dev: the store
 nlohmann-json3-dev: JSON
+libyaml-dev: YAML in files that people edit
 libutf8proc-dev: Unicode normalization of commands
 libsodium-dev: cryptography between peers
 libseccomp-dev: restricts system calls of the picture worker and after dropping root privileges

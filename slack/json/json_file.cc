@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "slack/json/yaml.h"
 #include "slack/text/ascii.h"
 #include "slack/text/typed_text.h"
 #include "slack/text/utf8.h"
@@ -42,26 +43,6 @@ crdt::Result<std::string> utf16_to_utf8(std::string_view bytes, bool big_endian)
     append_code_point(text, point);
   }
   return {boost::system::in_place_value, std::move(text)};
-}
-
-// The result has no NUL, which the JSON parser would take for the end of the input.
-crdt::Result<std::string> decode_json_text(std::string_view bytes) {
-  if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) {
-    return utf16_to_utf8(bytes.substr(2), bytes[0] == '\xFE');
-  }
-  // JSON starts with an ASCII character, so UTF-16 has a zero in its first two bytes.
-  if (bytes.size() >= 2 && (bytes[0] == 0 || bytes[1] == 0)) {
-    return utf16_to_utf8(bytes, bytes[0] == 0);
-  }
-  while (bytes.starts_with("\xEF\xBB\xBF")) bytes.remove_prefix(3);
-  for (std::size_t at = 0; at < bytes.size();) {
-    const CodePoint point = first_code_point(bytes.substr(at));
-    if (!point.valid || point.value == 0) {
-      return located_error(bytes.substr(0, at), "not UTF-8 text; save the file as UTF-8");
-    }
-    at += point.bytes;
-  }
-  return {boost::system::in_place_value, bytes};
 }
 
 // Explains a syntax error between `before` and `rest`, given the library's `message`.
@@ -160,8 +141,36 @@ class JsonFileChecker {
 
 }  // namespace
 
+crdt::Result<std::string> decode_text_file(std::string_view bytes) {
+  if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) {
+    return utf16_to_utf8(bytes.substr(2), bytes[0] == '\xFE');
+  }
+  // Such files start with an ASCII character, so UTF-16 has a zero in its first two bytes.
+  if (bytes.size() >= 2 && (bytes[0] == 0 || bytes[1] == 0)) {
+    return utf16_to_utf8(bytes, bytes[0] == 0);
+  }
+  while (bytes.starts_with("\xEF\xBB\xBF")) bytes.remove_prefix(3);
+  for (std::size_t at = 0; at < bytes.size();) {
+    const CodePoint point = first_code_point(bytes.substr(at));
+    if (!point.valid || point.value == 0) {
+      return located_error(bytes.substr(0, at), "not UTF-8 text; save the file as UTF-8");
+    }
+    at += point.bytes;
+  }
+  return {boost::system::in_place_value, bytes};
+}
+
+crdt::Result<nlohmann::json> parse_edited_file(std::string_view bytes) {
+  const auto text = decode_text_file(bytes);
+  if (!text) return text.error();
+  // Comments and backticks before JSON have better messages from the JSON parser.
+  const std::string_view start = trim_typed(*text);
+  if (start.empty() || start.find_first_of("{[/`") == 0) return parse_json_file(*text);
+  return parse_yaml(*text, kJsonFileDepthMax);
+}
+
 crdt::Result<nlohmann::json> parse_json_file(std::string_view bytes, RepeatedKeys repeated) {
-  const auto text = decode_json_text(bytes);
+  const auto text = decode_text_file(bytes);
   if (!text) return text.error();
   if (trim(*text).empty()) return crdt::Error("the file is empty");
   if (const auto error = JsonFileChecker(*text, repeated).check()) return *error;

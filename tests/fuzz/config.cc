@@ -1,11 +1,17 @@
 // The configuration file: one sentence that names the file, or a configuration.
 #include <sys/mman.h>
 #include <unistd.h>
+#include <nlohmann/json.hpp>
 
 #include "node/config/config.h"
+#include "slack/json/json_file.h"
+#include "slack/json/json_reader.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(config) {
+  if (const auto value = slack::parse_edited_file(bytes)) {
+    CHECK(slack::parse_json(slack::json_text(*value)).has_value());
+  }
   const int file = ::memfd_create("config", MFD_CLOEXEC);
   CHECK(file >= 0);
   CHECK(::write(file, bytes.data(), bytes.size()) == static_cast<ssize_t>(bytes.size()));

@@ -74,7 +74,13 @@ std::string first_picture_file(const fs::path& folder, const std::vector<fs::pat
 crdt::Result<UsersFolder> read_users_folder(const std::string& source) {
   const bool piped = source == "-";
   fs::path path = source;
-  if (std::error_code ignored; !piped && fs::is_directory(path, ignored)) path /= kUsersFileName;
+  if (std::error_code ignored; !piped && fs::is_directory(path, ignored)) {
+    path /= kUsersFileName;
+    for (const char* extension : {"yaml", "yml"}) {
+      const fs::path other = fs::path(path).replace_extension(extension);
+      if (!fs::exists(path, ignored) && fs::exists(other, ignored)) path = other;
+    }
+  }
   const std::string name = piped ? "standard input" : path.string();
   const auto text = piped ? read_bounded(std::cin, name, kUsersFileBytesMax)
                           : read_bounded(name, kUsersFileBytesMax);

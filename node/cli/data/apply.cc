@@ -32,7 +32,7 @@ struct ApplyOptions {
 crdt::Result<nlohmann::json> read_apply_file(const std::string& path) {
   const auto text = read_text_input(path);
   if (!text) return text.error();
-  auto parsed = slack::parse_json_file(*text);
+  auto parsed = slack::parse_edited_file(*text);
   if (!parsed) return crdt::Error(path + ": " + parsed.error().message);
   if (!parsed->is_object()) return crdt::Error(path + ": $: expected an object");
   if (slack::json_text(*parsed).size() <= kApplyFileBytesMax) return parsed;
@@ -110,7 +110,8 @@ void add_apply(CLI::App& app, Action& action) {
   const auto options = std::make_shared<ApplyOptions>();
   CLI::App* command =
       app.add_subcommand("apply", "Store a file's read models and settings on every peer");
-  command->add_option("file", options->file, "A JSON file, or - for standard input")->required();
+  command->add_option("file", options->file, "A JSON or YAML file, or - for standard input")
+      ->required();
   add_admin_options(*command, options->admin);
   command->add_flag("--dry-run", options->dry_run, "Show the changes and apply nothing");
   command->add_flag("--prune", options->prune,

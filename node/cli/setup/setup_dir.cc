@@ -20,6 +20,12 @@ crdt::Result<SetupDir> SetupDir::open(const std::string& dir) {
   const auto file = read_text_file(opened.config_file());
   if (!file) return file.error();
   opened.config_ = nlohmann::ordered_json::parse(file->text, nullptr, false);
+  if (opened.config_.is_discarded()) {  // YAML or UTF-16.
+    const auto parsed = parse_config(file->text, opened.config_file());
+    if (!parsed) return parsed.error();
+    opened.config_ = *parsed;
+    opened.original_ = file->text;
+  }
   if (!opened.config_.is_object() || !opened.config_["slack"].is_object()) {
     return crdt::Error(opened.config_file() + " has no slack section");
   }
@@ -47,6 +53,9 @@ void SetupDir::set_slack(const std::string& key, const std::string& value) {
 
 crdt::Result<void> SetupDir::save_config() {
   if (config_ == saved_config_) return {};
+  if (!original_.empty()) {
+    if (auto kept = replace_file(config_file() + ".orig", original_); !kept) return kept;
+  }
   auto saved = replace_file(config_file(), config_.dump(2) + "\n");
   if (saved) saved_config_ = config_;
   return saved;

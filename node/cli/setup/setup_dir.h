@@ -40,6 +40,7 @@ class SetupDir {
   SetupDir() = default;
 
   std::string dir_;
+  std::string original_;  // Of a config.json that saving converts to JSON in UTF-8.
   nlohmann::ordered_json config_;
   nlohmann::ordered_json saved_config_;
   nlohmann::json answers_ = nlohmann::json::object();

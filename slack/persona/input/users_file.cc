@@ -140,7 +140,7 @@ class UsersFileReader {
 }  // namespace
 
 crdt::Result<UsersFile> parse_users_file(std::string_view text, Sources allowed) {
-  const auto json = parse_json_file(text);
+  const auto json = parse_edited_file(text);
   if (!json) return json.error();
   std::optional<crdt::Error> error;
   UsersFile file = UsersFileReader(allowed).read(ValueReader(*json, error, "top level"));

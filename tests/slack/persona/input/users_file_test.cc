@@ -94,7 +94,7 @@ TEST(PersonaUsersFile, SyntaxErrorsGiveLineAndColumn) {
                        {"{\"Zo\xEB\": {}}", "line 1, column 5: not UTF-8"},
                        {std::string("{}\0{", 4), "line 1, column 3"},
                        {"```json\n{}\n```", "Markdown"},
-                       {"1e999", "too large"},
+                       {"[1e999]", "too large"},
                        {" \n", "empty"}});
 }
 
