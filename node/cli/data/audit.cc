@@ -11,10 +11,10 @@
 #include <string>
 #include <vector>
 
-#include "crdt/base/number_in.h"
 #include "node/audit/query.h"
 #include "node/audit/text.h"
 #include "node/cli/common/peer_action.h"
+#include "node/cli/common/since_option.h"
 #include "node/cli/common/status_table.h"
 #include "node/os/clock.h"
 #include "slack/json/json_reader.h"
@@ -44,28 +44,12 @@ Examples:
   muster audit --since 7d --action config
   muster audit --actor alice --limit 0 --json)";
 
-// Also accepts an age such as "90m" or "7d".
-std::optional<crdt::WallTime> parse_audit_since(std::string_view text) {
-  constexpr std::string_view kUnits = "smhd";
-  constexpr std::int64_t kUnitSeconds[] = {1, 60, 3'600, 86'400};
-  const std::size_t unit = kUnits.find(text.back());
-  if (unit == std::string_view::npos) return parse_audit_time(text);
-  const auto count = crdt::number_in<std::uint16_t>(text.substr(0, text.size() - 1));
-  if (!count) return std::nullopt;
-  const crdt::WallTime time = read_clock().wall - std::chrono::seconds(*count * kUnitSeconds[unit]);
-  return std::max(time, crdt::WallTime());
-}
-
 crdt::Result<std::string> audit_target(const AuditOptions& options) {
   std::string target = "/audit?" + slack::form_encode("actor", options.actor) + '&' +
                        slack::form_encode("action", options.action);
   if (!options.since.empty()) {
-    const auto since = parse_audit_since(options.since);
-    if (!since) {
-      return crdt::Error(
-          "--since must be an age such as 12h or 7d, a date such as 2026-01-31, an RFC 3339 time "
-          "or Unix seconds");
-    }
+    const auto since = parse_since(options.since, read_clock().wall);
+    if (!since) return since.error();
     target += '&' + slack::form_encode("since", slack::timestamp_text(*since));
   }
   return {boost::system::in_place_value, std::move(target)};

@@ -5,13 +5,13 @@
 #include <memory>
 #include <optional>
 
-#include "crdt/base/number_in.h"
+#include "node/cli/common/since_option.h"
 #include "node/cli/common/stream_client.h"
 #include "node/cli/data/recent_ids.h"
 #include "node/feed/feed.h"
+#include "node/os/clock.h"
 #include "node/os/log.h"
 #include "slack/json/exact_json.h"
-#include "slack/text/calendar.h"
 #include "slack/text/form.h"
 
 namespace node::cli {
@@ -33,12 +33,9 @@ crdt::Result<std::string> events_target(const EventsOptions& options) {
   if (options.type) target += '&' + slack::form_encode("type", *options.type);
   if (options.incident) target += '&' + slack::form_encode("incident", *options.incident);
   if (options.since) {
-    auto since = crdt::number_in<std::int64_t>(*options.since);
-    if (const auto day = slack::parse_date(*options.since)) {
-      since = std::chrono::sys_seconds(*day).time_since_epoch().count();
-    }
-    if (!since) return crdt::Error("--since must be a date such as 2026-01-31, or Unix seconds");
-    target += "&since=" + std::to_string(*since);
+    const auto since = parse_since(*options.since, read_clock().wall);
+    if (!since) return since.error();
+    target += "&since=" + std::to_string(since->time_since_epoch() / std::chrono::seconds(1));
   }
   return {boost::system::in_place_value, std::move(target)};
 }
@@ -74,7 +71,7 @@ void add_events(CLI::App& app, Action& action) {
   command->add_flag("-f,--follow", options->follow, "Keep printing new events as they happen");
   command->add_option("--type", options->type, "Only these types, such as task.added,incident.*");
   command->add_option("--incident", options->incident, "Only this incident, such as T012AB/C034CD");
-  command->add_option("--since", options->since, "Only events since this UTC date or Unix time");
+  command->add_option("--since", options->since, std::string("Only events since ") + kSinceForms);
   command->add_flag("--json", options->json, "Print one JSON object per line");
   command->footer(
       "Columns are time, incident, actor, type, task number, subject and new value, separated by\n"

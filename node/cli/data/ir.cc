@@ -5,9 +5,12 @@
 #include <map>
 
 #include "node/cli/common/peer_action.h"
+#include "node/cli/common/since_option.h"
 #include "node/cli/data/ir_text.h"
+#include "node/os/clock.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
+#include "slack/text/calendar.h"
 #include "slack/text/form.h"
 
 namespace node::cli {
@@ -46,7 +49,14 @@ int print_response(const IrOptions& options, const AdminClient& client,
   return kDone;
 }
 
-int list_incidents(const IrOptions& options, AdminClient& client) {
+int list_incidents(const IrOptions& given, AdminClient& client) {
+  IrOptions options = given;
+  for (auto& [name, value] : options.fields) {
+    if (name != "since" && name != "until") continue;
+    // The peer explains what is wrong with any other value.
+    if (const auto time = parse_since(value, read_clock().wall))
+      value = slack::timestamp_text(*time);
+  }
   nlohmann::json all = nlohmann::json::array();
   bool partial = false;
   std::string after;
@@ -165,8 +175,8 @@ void add_ir(CLI::App& app, Action& action) {
   list.field("state", "One of open, resolved, undeclared or all (the default)")
       .field("severity", "Only this severity")
       .field("lead", "Only those with this lead: a Slack user id, or me")
-      .field("since", "Only those that started at this date or time, or later")
-      .field("until", "Only those that started before this date or time");
+      .field("since", "Only those that started since this date, time or age, such as 7d")
+      .field("until", "Only those that started before this date, time or age");
 
   IrCommand declare(ir, action, "declare", "Declare an incident and print its id",
                     "'Checkout is down'", declare_from_cli);
