@@ -16,6 +16,11 @@ FailureDetector::FailureDetector(const LocalNode& self, const crdt::Rng::Seed& s
   swim_.set_features(member_of(self.key), self.config.features);
 }
 
+void FailureDetector::remove(const PublicKey& key) {
+  swim_.remove(member_of(key));
+  clocks_.remove(member_of(key));
+}
+
 void FailureDetector::on_established(Instant now, const Link& link) {
   swim_.set_features(member_of(link.key()), link.hello->features);
   swim_.link_up(now, member_of(link.key()));
@@ -30,6 +35,7 @@ void FailureDetector::on_unreachable(Instant now, const PublicKey& key) {
 }
 
 void FailureDetector::on_swim(Instant now, const Link& link, const Swim& message) {
+  clocks_.add(now, member_of(link.key()), message.clock_ms);
   swim_.heard(now, member_of(link.key()), message);
 }
 
@@ -37,9 +43,10 @@ std::optional<Instant> FailureDetector::wake_at() const {
   return peers_.all().empty() ? std::nullopt : swim_.wake_at();
 }
 
-std::vector<MemberId> FailureDetector::flush() {
+std::vector<MemberId> FailureDetector::flush(crdt::WallTime wall) {
   MembershipOutput pending = swim_.take_output();
-  for (const MembershipOutput::Send& send : pending.sends) {
+  for (MembershipOutput::Send& send : pending.sends) {
+    send.message.clock_ms = PeerClocks::encode(wall);
     if (Link* link = link_to(send.to)) link->send(send.message);
   }
   for (const MemberId id : pending.doubted) {

@@ -11,6 +11,7 @@
 #include "gossip/link/refusals.h"
 #include "gossip/protocol/output.h"
 #include "gossip/swim/membership.h"
+#include "gossip/swim/peer_clocks.h"
 
 namespace gossip {
 
@@ -20,7 +21,7 @@ class FailureDetector {
                   Refusals& refusals, Output& output);
 
   void add(crdt::Instant now, const PublicKey& key) { swim_.add(now, member_of(key)); }
-  void remove(const PublicKey& key) { swim_.remove(member_of(key)); }
+  void remove(const PublicKey& key);
   void set_sparse(bool sparse) { swim_.set_sparse(sparse); }
   void set_ready(crdt::Instant now, bool ready) { swim_.set_ready(now, ready); }
 
@@ -33,7 +34,7 @@ class FailureDetector {
 
   // Queues SWIM's messages on the links. Returns the members whose state has changed. The caller
   // must pass each to apply_change().
-  [[nodiscard]] std::vector<MemberId> flush();
+  [[nodiscard]] std::vector<MemberId> flush(crdt::WallTime wall);
   // Returns the member's link if the member was just declared dead. The caller must close it.
   [[nodiscard]] Link* apply_change(MemberId id);
 
@@ -41,6 +42,7 @@ class FailureDetector {
   // Whether the peer has not taken part in SWIM. Such a peer is pinged instead.
   [[nodiscard]] bool lacks_swim(const PublicKey& key) const;
   [[nodiscard]] const Membership& membership() const { return swim_; }
+  [[nodiscard]] const PeerClocks& clocks() const { return clocks_; }
 
  private:
   [[nodiscard]] Link* link_to(MemberId id) const;
@@ -49,6 +51,7 @@ class FailureDetector {
   Refusals& refusals_;
   Output& output_;
   Membership swim_;
+  PeerClocks clocks_;
 };
 
 }  // namespace gossip

@@ -70,6 +70,14 @@ bool WorkOwnership::all_support(std::string_view feature, std::uint16_t version)
   });
 }
 
+bool WorkOwnership::knows_older(std::string_view feature, std::uint16_t version) const {
+  const FeatureDirectory& features = detector_.membership().features();
+  return std::ranges::any_of(peers_.all(), [&](const auto& entry) {
+    const std::uint16_t theirs = version_of(features.of(member_of(entry.first)), feature);
+    return theirs > 0 && theirs < version;
+  });
+}
+
 bool WorkOwnership::caught_up() const {
   return std::ranges::all_of(peers_.neighbors(), [&](const RemotePeer* peer) {
     return (peer->link != nullptr && peer->link->receiver.live()) ||

@@ -28,12 +28,13 @@ class WorkOwnership {
   [[nodiscard]] bool update(crdt::Instant now, bool eligible);
   [[nodiscard]] std::optional<crdt::Instant> wake_at() const { return readiness_.wake_at(); }
 
-  // See the methods on_duty(), owner_rank(), has_substitute(), all_support() and takeovers() of
-  // Peer.
+  // See the methods on_duty(), owner_rank(), has_substitute(), all_support(), knows_older() and
+  // takeovers() of Peer.
   [[nodiscard]] bool owns(std::string_view key, const Requirement& required) const;
   [[nodiscard]] OwnerRank owner_rank(std::string_view key, const Requirement& required) const;
   [[nodiscard]] bool has_substitute() const;
   [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
+  [[nodiscard]] bool knows_older(std::string_view feature, std::uint16_t version) const;
   [[nodiscard]] std::uint64_t takeovers() const { return takeovers_; }
 
  private:

@@ -149,7 +149,7 @@ void Peer::update_liveness(Instant now) {
   const bool eligible = !roster().joining(key) && !roster().removed(key) && !leaving() &&
                         parts_->repository.catching_up().empty();
   parts_->detector.set_ready(now, parts_->ownership.update(now, eligible));
-  for (const MemberId member : parts_->detector.flush()) {
+  for (const MemberId member : parts_->detector.flush(wall_)) {
     Link* link = parts_->detector.apply_change(member);
     if (link != nullptr) parts_->supervisor.drop(now, *link, "it was declared dead");
   }
@@ -194,6 +194,15 @@ std::uint16_t Peer::keep_days_max() const {
   return longest;
 }
 
+std::chrono::milliseconds Peer::clock_error(const crdt::Now& now) const {
+  return parts_->detector.clocks().own_error(now, parts_->peers.all().size() + 1);
+}
+
+std::optional<std::chrono::milliseconds> Peer::clock_ahead(const crdt::Now& now,
+                                                           const PublicKey& key) const {
+  return parts_->detector.clocks().ahead(now, member_of(key));
+}
+
 std::optional<PublicKey> Peer::stranger() const {
   const std::optional<PublicKey> key = parts_->unknown.last_rejected(last_event_);
   const bool joined_since = key && parts_->peers.find(*key) != nullptr;
@@ -236,6 +245,9 @@ OwnerRank Peer::owner_rank(std::string_view key, const Requirement& required) co
 }
 bool Peer::all_support(std::string_view feature, std::uint16_t version) const {
   return parts_->ownership.all_support(feature, version);
+}
+bool Peer::knows_older(std::string_view feature, std::uint16_t version) const {
+  return parts_->ownership.knows_older(feature, version);
 }
 bool Peer::has_substitute() const { return parts_->ownership.has_substitute(); }
 std::uint64_t Peer::takeovers() const { return parts_->ownership.takeovers(); }

@@ -10,6 +10,7 @@
 // messages before the violation take effect. docs/design/replication.md lists the components.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -65,8 +66,12 @@ class Peer : public PeerLimits {
 
   // --- Settings ---
 
-  // Sets the wall time, which is used only to check whether tokens have expired.
+  // Sets the wall time, which is sent to other peers and decides whether tokens have expired.
   void tell_wall(crdt::WallTime now);
+  // See PeerClocks::own_error() and PeerClocks::ahead().
+  [[nodiscard]] std::chrono::milliseconds clock_error(const crdt::Now& now) const;
+  [[nodiscard]] std::optional<std::chrono::milliseconds> clock_ahead(const crdt::Now& now,
+                                                                     const PublicKey& key) const;
   // A peer that moves the retention cutoff beyond `limit` is refused.
   void limit_horizon(const crdt::HorizonLimit& limit);
   // Sets whether this node may own work. True by default.
@@ -122,6 +127,8 @@ class Peer : public PeerLimits {
   [[nodiscard]] OwnerRank owner_rank(std::string_view key, const Requirement& required) const;
   // Whether every other member, alive or not, is known to run at least this version of `feature`.
   [[nodiscard]] bool all_support(std::string_view feature, std::uint16_t version) const;
+  // Whether some peer has announced the feature with a lower version than this.
+  [[nodiscard]] bool knows_older(std::string_view feature, std::uint16_t version) const;
   // Whether another ready member could own all the work that this one can.
   [[nodiscard]] bool has_substitute() const;
   // Counts the times that this peer may have received work in progress: another peer stopped being

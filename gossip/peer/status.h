@@ -39,6 +39,8 @@ struct PeerStatus {
   bool other_cluster_secret = false;   // Its cluster secret differs from this node's.
   std::uint16_t keep_days = 0;         // Its retention period, or 0 if unknown.
   FeatureVersions features;            // The features that it last announced.
+  // How far its clock is ahead of this node's, if that is known. The caller fills this in.
+  std::optional<std::chrono::milliseconds> clock_ahead{};
 };
 
 // Whether another peer has confirmed that it has stored the local log up to a row.

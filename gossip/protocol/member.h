@@ -65,6 +65,7 @@ struct Swim {
   std::vector<News> news;
   // Digest of the features that the sender knows of all members. 0 outside sparse clusters.
   std::uint32_t feature_view = 0;
+  std::uint64_t clock_ms = 0;  // The sender's wall clock as Unix time. 0 if it was not sent.
 
   bool operator==(const Swim&) const = default;
 };

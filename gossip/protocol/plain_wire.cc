@@ -169,6 +169,7 @@ void build(wire::Message::Builder out, const Swim& swim) {
   to.setReady(swim.ready);
   to.setView(swim.view);
   to.setFeatureView(swim.feature_view);
+  to.setClock(swim.clock_ms);
   if (swim.news.empty()) return;
   auto news = to.initNews(swim.news.size());
   for (unsigned i = 0; i < swim.news.size(); ++i) {
@@ -347,7 +348,8 @@ std::optional<Message> read(wire::Message::Swim::Reader in, bool& known) {
             in.getReady(),
             in.getView(),
             {},
-            in.getFeatureView()};
+            in.getFeatureView(),
+            in.getClock()};
   for (const auto news : in.getNews()) {
     auto features = read_features(news.getFeatures());
     if (!features || news.getIncarnation() == 0) return std::nullopt;

@@ -124,6 +124,7 @@ struct Message {
       view @34 :UInt32;
       news @35 :List(News);
       featureView @62 :UInt32;  # 0: not sent.
+      clock @64 :UInt64;  # The sender's wall clock in Unix milliseconds. 0: not sent.
     }
     inquiry :group {
       origin @42 :UInt64;
