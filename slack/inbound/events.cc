@@ -4,6 +4,7 @@
 #include <limits>
 #include <nlohmann/json.hpp>
 
+#include "slack/inbound/message_text.h"
 #include "slack/json/json_reader.h"
 
 namespace slack {
@@ -69,16 +70,8 @@ crdt::RequestId message_request_id(std::string_view channel, std::string_view ts
 }
 
 UserMessage read_message(const json& message) {
-  UserMessage read{string_at(message, "ts"), string_at(message, "user"), string_at(message, "text"),
-                   string_at(message, "thread_ts")};
-  for (const char* list : {"attachments", "files"}) {
-    for (const json& item : child(message, list)) {
-      for (const char* field : {"fallback", "title", "text"}) {
-        if (read.text.empty()) read.text = string_at(item, field);
-      }
-    }
-  }
-  return read;
+  return {string_at(message, "ts"), string_at(message, "user"), message_text(message),
+          string_at(message, "thread_ts")};
 }
 
 Request parse_event(std::string_view body, crdt::WallTime signed_at) {

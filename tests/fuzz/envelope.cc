@@ -1,11 +1,15 @@
-// A Socket Mode message, down to its request and its acknowledgement.
+// A Socket Mode message, down to its request and its acknowledgement, and a message's text.
 #include <nlohmann/json.hpp>
 
+#include "slack/inbound/message_text.h"
 #include "slack/inbound/socket_mode.h"
 #include "slack/json/json_reader.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(envelope) {
+  if (const auto json = slack::parse_json(bytes)) {
+    CHECK(slack::message_text(*json).size() <= 5 * bytes.size());
+  }
   const slack::SocketMessage message = slack::parse_socket_message(bytes);
   const auto* envelope = std::get_if<slack::SocketEnvelope>(&message);
   if (envelope == nullptr) return;
