@@ -340,6 +340,23 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/AlertResult'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /alert-rules/test:
+    post:
+      operationId: testAlertRules
+      summary: Show what a delivery would do, and store nothing
+      x-roles: [operator]
+      parameters:
+        - {name: source, in: query, schema: {enum: [alertmanager, grafana]}}
+        - {name: token, in: query, description: The name of the sender's token., schema: {type: string}}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/AlertGroup'}}}
+      responses:
+        '200':
+          description: What the delivery would lead to.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AlertPlan'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /session:
     post:
       operationId: signIn
@@ -799,6 +816,29 @@ components:
       properties:
         action: {type: string}
         incident: {type: [string, 'null']}
+    AlertPlan:
+      type: object
+      required: [action, incident, alerts]
+      properties:
+        action: {type: string}
+        incident: {type: [string, 'null']}
+        alerts:
+          type: array
+          items:
+            type: object
+            required: [name, status, rule, ignore, severity, lead, roles, playbook, private,
+                       workspace]
+            properties:
+              name: {type: string}
+              status: {enum: [firing, resolved]}
+              rule: {type: [integer, 'null'], description: The index of the rule that matches.}
+              ignore: {type: boolean}
+              severity: {type: [string, 'null'], description: Its label.}
+              lead: {type: [string, 'null']}
+              roles: {type: object, additionalProperties: {type: string}}
+              playbook: {type: [string, 'null']}
+              private: {type: boolean}
+              workspace: {type: string}
     SignIn:
       description: Exactly one of the two.
       type: object

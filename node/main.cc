@@ -19,6 +19,7 @@
 #include "node/cli/cluster/serve.h"
 #include "node/cli/cluster/sign_ins.h"
 #include "node/cli/common/command.h"
+#include "node/cli/data/alerts.h"
 #include "node/cli/data/apply.h"
 #include "node/cli/data/audit.h"
 #include "node/cli/data/backup.h"
@@ -67,7 +68,7 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   group("Run a cluster",
         {add_invite, add_peers, add_admins, add_sign_ins, add_config, add_forget, add_audit});
   group("Manage the Slack app", {add_manifest, add_onboard, add_personas});
-  group("Work with incidents", {add_ir, add_apply, add_models, add_replay, add_events});
+  group("Work with incidents", {add_ir, add_apply, add_alerts, add_models, add_replay, add_events});
   group("Back up and restore", {add_backup, add_restore, add_export, add_import});
   group("Configure your shell", {add_completion});
 }
@@ -93,7 +94,12 @@ int main(int argc, char** argv) {
   // Log rotation may signal every process named muster. Only a running server reacts.
   std::signal(SIGUSR1, SIG_IGN);
   if (argc == 2 && argv[1] == node::kPictureWorkerArgument) return node::picture_worker_main();
-  const std::vector<std::string> words(argv + 1, argv + argc);
+  std::vector<std::string> words(argv + 1, argv + argc);
+  if (!words.empty() && words.front() == "version") words.front() = "--version";
+  if (!words.empty() && words.front() == "help") {
+    words.erase(words.begin());
+    words.emplace_back("--help");
+  }
   if (const auto command = node::cli::find_external(words)) {
     return node::cli::exec_external(*command, words);
   }

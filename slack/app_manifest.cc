@@ -1,9 +1,12 @@
 #include "slack/app_manifest.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
 
 #include "slack/features.h"
+#include "slack/text/ascii.h"
+#include "slack/text/unicode.h"
 
 namespace slack {
 namespace {
@@ -15,6 +18,16 @@ void enable_socket_mode(nlohmann::json& app, bool has_public_url) {
   app["settings"]["interactivity"].erase("request_url");
   app["settings"]["socket_mode_enabled"] = true;
   if (!has_public_url) app["oauth_config"].erase("redirect_urls");
+}
+
+// Slack derives a user name from it, and refuses a manifest if it cannot.
+std::string bot_name(std::string_view app_name) {
+  std::string name = to_ascii(app_name);
+  const auto is_alphanumeric = [](char c) { return is_letter(c) || is_digit(c); };
+  std::erase_if(name, [&](char c) {
+    return !is_alphanumeric(c) && std::string_view(" -_.").find(c) == std::string_view::npos;
+  });
+  return std::ranges::any_of(name, is_alphanumeric) ? std::string(trim(name)) : "Muster";
 }
 
 }  // namespace
@@ -48,13 +61,14 @@ nlohmann::json app_manifest(const AppManifestOptions& options) {
   app["display_information"] = {
       {"name", options.name},
       {"description", "Incident response in every channel, and profiles that follow your status."}};
-  app["features"] = {{"app_home",
-                      {{"home_tab_enabled", true},
-                       {"messages_tab_enabled", true},
-                       {"messages_tab_read_only_enabled", false}}},
-                     {"bot_user", {{"display_name", options.name}, {"always_online", true}}},
-                     {"shortcuts", shortcuts},
-                     {"slash_commands", commands}};
+  app["features"] = {
+      {"app_home",
+       {{"home_tab_enabled", true},
+        {"messages_tab_enabled", true},
+        {"messages_tab_read_only_enabled", false}}},
+      {"bot_user", {{"display_name", bot_name(options.name)}, {"always_online", true}}},
+      {"shortcuts", shortcuts},
+      {"slash_commands", commands}};
   const Scopes scopes = app_scopes();
   app["oauth_config"] = {{"redirect_urls", json::array({url(kOAuthCallbackPath)})},
                          {"scopes", {{"bot", scopes.bot}, {"user", scopes.user}}}};

@@ -67,6 +67,10 @@ enum class Bug {
   kRestartSkipsLog,
   kOpeningOverwritesEdits,
   kEarlyResolutionDropped,
+  kUnseenAlertSwallowed,
+  kSeverityNotRaised,
+  kRemovedTaskGrantsAccess,
+  kMembersNotReconciled,
   // node/
   kIdPerStore,
   kEffectsBeforeCommit,

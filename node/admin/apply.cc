@@ -10,7 +10,9 @@
 #include "slack/features.h"
 #include "slack/json/json_file.h"
 #include "slack/json/json_reader.h"
+#include "slack/text/ascii.h"
 #include "slack/text/comma_list.h"
+#include "slack/text/typed_text.h"
 
 namespace node {
 namespace {
@@ -113,7 +115,40 @@ crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest
                          {"deleted", deleted}}});
 }
 
+std::string unknown_key_warning(const std::string& key) {
+  std::vector<std::string> known;
+  std::vector<std::string> shown;
+  const std::size_t slash = key.find('/', key.find('/') + 1);
+  const std::string name = slash == std::string::npos ? "NAME" : key.substr(slash + 1);
+  for (const slack::SharedKey& shared : slack::app_hooks().shared_keys) {
+    known.push_back(std::string(shared.key) + (shared.is_family() ? name : ""));
+    shown.push_back(std::string(shared.key) + (shared.is_family() ? "NAME" : ""));
+  }
+  const bool in_family = slash != std::string::npos;
+  std::string nearest = slack::nearest_of(key, known);
+  if (nearest.empty() && !in_family) nearest = slack::nearest_of(key + "/NAME", known);
+  return "Muster does not read the key " + key + "; " +
+         (nearest.empty() ? "it" : "did you mean " + nearest + "? It") + " reads " +
+         slack::comma_list(shown);
+}
+
 }  // namespace
+
+std::vector<std::string> config_warnings(crdt::Repository& repository, const std::string& key,
+                                         const nlohmann::json& value) {
+  for (const slack::SharedKey& shared : slack::app_hooks().shared_keys) {
+    if (!shared.covers(key)) continue;
+    const auto stored = read_stored_settings(repository);
+    if (!stored || shared.section.empty()) return {};
+    nlohmann::json file;
+    nlohmann::json& section = file[std::string(shared.section)];
+    (shared.is_family() ? section[key.substr(shared.key.size())] : section) = value;
+    const auto plan = plan_apply(file, *stored, false);
+    return plan ? plan->warnings : std::vector{plan.error().message};
+  }
+  if (!slack::to_lower(key).starts_with("incident/") || key == kAppliedKey) return {};
+  return {unknown_key_warning(key)};
+}
 
 void serve_apply(AdminContext& context, const AdminRequest& request) {
   const auto refuse_file = [&](int status, const crdt::Error& error) {
@@ -127,7 +162,7 @@ void serve_apply(AdminContext& context, const AdminRequest& request) {
   }
   const auto concern = parse_write_concern(request.query, 1 + context.peer->holders(0).size());
   if (!concern) return refuse_file(400, concern.error());
-  const auto file = slack::parse_json_file(request.http.body);
+  const auto file = slack::parse_edited_file(request.http.body);
   if (!file) return refuse_file(400, file.error());
   const auto stored = read_stored_settings(context.repository);
   if (!stored) return refuse_file(503, stored.error());

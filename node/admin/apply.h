@@ -1,9 +1,17 @@
 // POST /apply: stores a file's models, playbooks and settings as one change.
 #pragma once
 
+#include <string>
+#include <vector>
+
 #include "node/admin/api.h"
 
 namespace node {
+
+// Returns the reasons why setting this key to a valid `value` will not work as intended.
+[[nodiscard]] std::vector<std::string> config_warnings(crdt::Repository& repository,
+                                                       const std::string& key,
+                                                       const nlohmann::json& value);
 
 void serve_apply(AdminContext& context, const AdminRequest& request);
 

@@ -14,7 +14,9 @@ inline constexpr std::string_view kSessionCookie = "muster_session";
 
 // Slack's time if a recent request showed it, or else this machine's.
 [[nodiscard]] inline crdt::WallTime admin_time(const AdminContext& context) {
-  return context.slack_now.value_or(context.now.wall);
+  if (context.slack_now) return *context.slack_now;
+  const crdt::Now& now = context.now;
+  return context.peer == nullptr ? now.wall : now.wall - context.peer->clock_error(now);
 }
 
 struct Identity {

@@ -2,9 +2,12 @@
 
 #include <utility>
 
+#include "node/admin/apply.h"
 #include "node/admin/audit.h"
 #include "node/state/parameters.h"
+#include "slack/features.h"
 #include "slack/json/exact_json.h"
+#include "slack/json/json_file.h"
 
 namespace node {
 namespace {
@@ -45,7 +48,8 @@ crdt::Result<std::optional<std::string>> expected_version(const AdminRequest& re
 
 // Sets the key to `value`, or deletes it if there is none.
 void change_config(AdminContext& context, const AdminRequest& request,
-                   std::optional<std::string> value) {
+                   std::optional<std::string> value,
+                   const std::vector<std::string>& warnings = {}) {
   if (const auto why = why_unwritable(context); !why.empty()) {
     return refuse(context, request, 503, why);
   }
@@ -72,7 +76,9 @@ void change_config(AdminContext& context, const AdminRequest& request,
   if (!applied) return refuse(context, request, 503, applied.error().message);
   const auto changed = context.repository.document(config_document_key(request.rest));
   CHECK(changed);
-  context.answer_when_held(request, *applied, *concern, describe_config(request.rest, **changed));
+  json body = describe_config(request.rest, **changed);
+  if (!warnings.empty()) body["warnings"] = warnings;
+  context.answer_when_held(request, *applied, *concern, std::move(body));
 }
 
 }  // namespace
@@ -117,10 +123,14 @@ void serve_config_put(AdminContext& context, const AdminRequest& request) {
                   "the body must be {\"value\": ...}, with an optional \"if_version\"");
   }
   std::string text = slack::exact_json_text(*value);
-  if (const auto valid = check_config_value(request.rest, text); !valid) {
-    return refuse(context, request, 400, valid.error().message + "; nothing was changed");
+  auto valid = check_config_value(request.rest, text);
+  if (valid && slack::app_hooks().reads(request.rest)) {
+    valid = slack::error_of(slack::parse_json_file(request.http.body));  // Finds repeated keys.
   }
-  change_config(context, request, std::move(text));
+  if (!valid) return refuse(context, request, 400, valid.error().message + "; nothing was changed");
+  const auto warnings =
+      config_warnings(context.repository, request.rest, slack::parse_json(text).value_or(nullptr));
+  change_config(context, request, std::move(text), warnings);
 }
 
 void serve_config_delete(AdminContext& context, const AdminRequest& request) {

@@ -1,6 +1,7 @@
 #include "node/admin/grants.h"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <string>
 #include <utility>
@@ -258,6 +259,22 @@ std::optional<AdminToken> find_granted(crdt::Repository& repository,
 bool is_granted(crdt::Repository& repository, const AdminToken& token) {
   const auto matches = [&](const AdminToken& granted) { return granted == token; };
   return find_valid_grant(repository, token.name, matches).has_value();
+}
+
+std::vector<AdminToken> granted_tokens(const crdt::Document& grants) {
+  std::vector<AdminToken> tokens;
+  for (const std::string& name : names_in(grants)) {
+    if (!kWho.contains(grants, name)) continue;
+    std::ranges::move(tokens_of(grants, name), std::back_inserter(tokens));
+  }
+  return tokens;
+}
+
+bool is_token_name(crdt::Repository& repository, std::string_view name) {
+  if (is_local_name(name)) return true;
+  if (!slack::is_name(name)) return false;
+  const auto grants = repository.document(std::string(kGrantsKey));
+  return grants && !tokens_of(**grants, name).empty();
 }
 
 void serve_admins(AdminContext& context, const AdminRequest& request) {

@@ -22,6 +22,7 @@
 
 #include <optional>
 #include <string_view>
+#include <vector>
 
 #include "node/admin/api.h"
 
@@ -39,6 +40,11 @@ inline constexpr std::size_t kGrantsMax = 1'000;
 
 // Whether a token that find_granted() returned is still valid, with the same role.
 [[nodiscard]] bool is_granted(crdt::Repository& repository, const AdminToken& token);
+
+// Returns every token that was ever granted and that the document does not list as revoked.
+[[nodiscard]] std::vector<AdminToken> granted_tokens(const crdt::Document& grants);
+// Whether this is the name of a peer's own token or of one that was granted, even if it is revoked.
+[[nodiscard]] bool is_token_name(crdt::Repository& repository, std::string_view name);
 
 void serve_admins(AdminContext& context, const AdminRequest& request);
 void serve_grant(AdminContext& context, const AdminRequest& request);

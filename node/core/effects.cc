@@ -29,6 +29,7 @@ void Effects::append(Effects&& other) {
   move_behind(posts, other.posts);
   move_behind(samples, other.samples);
   move_behind(notices, other.notices);
+  if (other.granted) granted = std::move(other.granted);
   new_run = new_run || other.new_run;
   wake_at = other.wake_at;
 }

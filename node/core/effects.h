@@ -14,6 +14,7 @@
 #include "crdt/base/bytes.h"
 #include "crdt/base/instant.h"
 #include "gossip/protocol/link_id.h"
+#include "node/core/admin_token.h"
 #include "node/core/event.h"
 #include "slack/feature/sample.h"
 
@@ -114,6 +115,8 @@ struct Effects {
   std::vector<PostCall> posts;
   std::vector<slack::Sample> samples;
   std::vector<Notice> notices;
+  // All granted tokens, if they have changed. The admin listener accepts large bodies from them.
+  std::optional<std::vector<AdminToken>> granted;
   bool new_run = false;  // Once these are performed, another Replica is to take over this store.
   std::optional<crdt::Instant> wake_at;  // Of a BatchEnd: the earliest Wake wanted.
 

@@ -70,6 +70,15 @@ struct HttpRequest {
   bool operator==(const HttpRequest&) const = default;
 };
 
+// The admin listener has refused a delivery of alerts without passing it on.
+struct DeliveryRefused {
+  std::string authorization;
+  int status = 0;
+  std::string error;
+
+  bool operator==(const DeliveryRefused&) const = default;
+};
+
 // The client of an unanswered or streamed exchange has gone.
 struct HttpGone {
   ExchangeId exchange;
@@ -200,8 +209,8 @@ struct BatchEnd {
   bool operator==(const BatchEnd&) const = default;
 };
 
-using Event =
-    std::variant<HttpRequest, HttpGone, LinkOpened, LinkBytes, LinkClosed, DialFailed, ApiAnswer,
-                 Wake, SystemFacts, Draining, BatchEnd, PictureAnswer, StreamDrained, PostAnswer>;
+using Event = std::variant<HttpRequest, HttpGone, LinkOpened, LinkBytes, LinkClosed, DialFailed,
+                           ApiAnswer, Wake, SystemFacts, Draining, BatchEnd, PictureAnswer,
+                           StreamDrained, PostAnswer, DeliveryRefused>;
 
 }  // namespace node

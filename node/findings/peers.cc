@@ -1,10 +1,13 @@
 #include "node/findings/peers.h"
 
 #include <cstdint>
+#include <cstdlib>
 #include <map>
 
+#include "gossip/swim/peer_clocks.h"
 #include "node/core/display_text.h"
 #include "node/findings/fields.h"
+#include "slack/json/json_reader.h"
 
 namespace node {
 namespace {
@@ -70,6 +73,24 @@ void add_other_peer(const nlohmann::json& peer, const std::string& own_software,
   }
 }
 
+void add_clock_skew(const nlohmann::json& status, Findings& findings) {
+  constexpr std::int64_t kToleranceMs = std::chrono::milliseconds(gossip::kClockTolerance).count();
+  fields::Names skews;
+  for (const nlohmann::json& peer : fields::child(status, "peers")) {
+    const std::int64_t ahead = slack::number_at(peer, "clock_ahead_ms").value_or(0);
+    if (ahead >= -kToleranceMs && ahead <= kToleranceMs) continue;
+    const auto seconds = static_cast<std::uint64_t>(std::abs(ahead / 500) + 1) / 2;
+    skews.push_back(fields::text_at(peer, "name") + " is " + fields::seconds_text(seconds) +
+                    (ahead < 0 ? " behind" : " ahead"));
+  }
+  if (skews.empty()) return;
+  findings.push_back(
+      {"peer-clock-skew",
+       "The peers' clocks differ. Compared with this peer's clock, " + fields::comma_list(skews),
+       "Synchronize the wrong clock, for example with `timedatectl set-ntp true`. "
+       "The peer needs no restart"});
+}
+
 Finding shared_letter(const std::string& letter, const fields::Names& names, bool roster) {
   return {"equal-letters",
           "Peers " + fields::comma_list(names) + " share the task-number suffix " + letter +
@@ -106,6 +127,7 @@ Findings check_peers(const nlohmann::json& status, const std::string& software) 
     add_other_peer(peer, running, findings);
   }
   add_shared_letters(status, findings);
+  add_clock_skew(status, findings);
   return findings;
 }
 

@@ -1,5 +1,6 @@
 #include "node/findings/status.h"
 
+#include "node/findings/alerts.h"
 #include "node/findings/peers.h"
 #include "node/findings/readiness.h"
 #include "node/findings/retention.h"
@@ -15,6 +16,7 @@ Findings check_status(const nlohmann::json& status, const std::string& software)
   append_findings(findings, check_storage(status));
   append_findings(findings, check_peers(status, software));
   append_findings(findings, check_slack(status));
+  append_findings(findings, check_alerts(status));
   append_findings(findings, check_retention(status));
   return findings;
 }

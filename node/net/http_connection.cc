@@ -213,6 +213,11 @@ void HttpConnection::give_up() {
 void HttpConnection::refuse(int status, std::string_view text) {
   keep_alive_ = false;
   const bool admin = host_.listener() == Listener::kAdmin;  // Its clients expect JSON errors.
+  if (const HttpRequest& request = parser_.partial();
+      admin && request.target.starts_with(slack::kAlertDeliveryPrefix)) {
+    static_cast<void>(
+        host_.intake().submit(DeliveryRefused{request.authorization, status, std::string(text)}));
+  }
   const std::string body =
       admin ? slack::error_response(status, text).body : std::string(text) + '\n';
   HttpHead head = head_of(status, admin ? kJson : "text/plain");

@@ -204,6 +204,7 @@ HttpRequest HttpParser::take() {
   return std::move(beast_->sink->request);
 }
 
+const HttpRequest& HttpParser::partial() const { return beast_->sink->request; }
 bool HttpParser::keep_alive() const { return beast_->sink->keep_alive(); }
 bool HttpParser::is_head() const { return beast_->sink->is_head; }
 bool HttpParser::may_stream() const { return beast_->sink->version >= 11; }

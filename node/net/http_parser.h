@@ -56,6 +56,8 @@ class HttpParser {
 
   // Of the request that is done. Fields that only a server knows are left alone.
   [[nodiscard]] HttpRequest take();
+  // What has been read of a request that is unfinished or refused.
+  [[nodiscard]] const HttpRequest& partial() const;
   [[nodiscard]] bool keep_alive() const;
   [[nodiscard]] bool is_head() const;  // HEAD: take() says GET, the answer goes without its body.
   [[nodiscard]] bool may_stream() const;  // HTTP/1.1 knows chunks.

@@ -5,6 +5,7 @@
 #include "crdt/base/check.h"
 #include "crdt/base/deadline.h"
 #include "node/admin/api.h"
+#include "node/admin/grants.h"
 #include "node/replica/slack_calls.h"
 #include "node/state/retention.h"
 #include "node/web/routes.h"
@@ -76,7 +77,20 @@ void AdminEndpoint::tick(const crdt::Now& now) {
   if (core_.peer) removal_.tick(now, *core_.peer);
 }
 
+void AdminEndpoint::publish_grants() {
+  crdt::Repository& repository = core_.repository;
+  if (std::exchange(grants_checked_at_, repository.head()) == repository.head()) return;
+  const std::string key(kGrantsKey);
+  const auto context = repository.context(key);
+  if (!context || *context == grants_published_) return;
+  const auto grants = repository.copy_of(key);
+  if (!grants) return;
+  grants_published_ = *context;
+  core_.effects.granted = granted_tokens(*grants);
+}
+
 void AdminEndpoint::release(crdt::Instant now) {
+  publish_grants();
   if (!streams_.empty()) streams_.tick(now, core_.why_unfit());
   std::erase_if(pending_, [&](Pending& pending) {
     const std::vector<gossip::Holder> others = core_.peer->holders(pending.seq);

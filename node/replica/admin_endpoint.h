@@ -41,12 +41,16 @@ class AdminEndpoint {
   };
 
   [[nodiscard]] crdt::Result<std::uint64_t> apply(const crdt::Change& change);
+  void publish_grants();
 
   ReplicaCore& core_;
   FeatureRoutes& routes_;
   HeldReplies& held_;
   std::vector<AdminRoute> more_routes_;
   std::vector<Pending> pending_;
+  // The end of the log, and the state of the grants, when publish_grants() last ran.
+  std::optional<std::uint64_t> grants_checked_at_;
+  crdt::VersionVector grants_published_;
   AdminStreams streams_{core_.repository, core_.config, core_.effects};
   PendingRemoval removal_{core_.repository, core_.effects};
 };

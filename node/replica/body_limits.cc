@@ -42,8 +42,8 @@ BodyLimit BodyLimits::on_public(const HttpRequest& head) const {
   return route_body_limit(public_routes_, head);
 }
 
-BodyLimit BodyLimits::on_admin(const HttpRequest& head,
-                               const std::vector<AdminToken>& local_tokens) const {
+BodyLimit BodyLimits::on_admin(const HttpRequest& head, const std::vector<AdminToken>& local_tokens,
+                               const std::vector<AdminToken>& granted) const {
   const BodyLimit limit = route_body_limit(admin_routes_, head);
   if (limit.bytes_max > kAnonymousBytesMax && head.authorization.empty()) {
     return {kAnonymousBytesMax, "for a request without a token"};
@@ -51,7 +51,12 @@ BodyLimit BodyLimits::on_admin(const HttpRequest& head,
   if (limit.bytes_max <= kUnverifiedBytesMax) return limit;
   const AdminToken* token = find_token(head.authorization, local_tokens);
   if (token != nullptr && token->role == AdminRole::kOperator) return limit;
-  return {kUnverifiedBytesMax, "for any token but this peer's operator.token"};
+  if (!head.target.starts_with(slack::kAlertDeliveryPrefix)) {
+    return {kUnverifiedBytesMax, "for any token but this peer's operator.token"};
+  }
+  token = find_token(head.authorization, granted);
+  if (token != nullptr && permits(slack::Access::kAlerts, token->role)) return limit;
+  return {kUnverifiedBytesMax, "for a token that may not deliver alerts"};
 }
 
 }  // namespace node

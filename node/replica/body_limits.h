@@ -1,7 +1,7 @@
 // Finds a request's body limit from its head, so that the listener can refuse a body unread.
 //
-// The limits come from the route tables. The listener cannot read the store, so it trusts only the
-// peer's local operator token with the largest bodies.
+// The limits come from the route tables. The largest bodies need a token that the listener can
+// verify: the peer's local operator token or, for alerts, a granted one.
 #pragma once
 
 #include <cstddef>
@@ -27,7 +27,8 @@ class BodyLimits {
   // Slack's own requests are bounded only by the listener's limit, limits.body_bytes.
   [[nodiscard]] BodyLimit on_public(const HttpRequest& head) const;
   [[nodiscard]] BodyLimit on_admin(const HttpRequest& head,
-                                   const std::vector<AdminToken>& local_tokens) const;
+                                   const std::vector<AdminToken>& local_tokens,
+                                   const std::vector<AdminToken>& granted = {}) const;
 
  private:
   std::vector<slack::Route> public_routes_;

@@ -47,6 +47,12 @@ std::optional<crdt::Instant> FeatureCalls::flush() {
       continue;
     }
     if (at > next->until || !call(next->target, std::move(next->arguments), next->on_result)) {
+      if (core_.config.slack_calls && next->target.method.starts_with("views.")) {
+        core_.note(Level::kWarning, {},
+                   std::string(next->target.method) + " was not sent in " +
+                       next->target.installation +
+                       ": Slack is unreachable, or too many calls are waiting");
+      }
       next->on_result({slack::ApiVerdict::kUnsent, "not sent"});
     }
     next = waiting_.erase(next);

@@ -88,8 +88,13 @@ void FeatureHost::add_to(Status& status) const {
   }
 }
 
+crdt::WallTime FeatureHost::cluster_time() const {
+  return core_.peer ? core_.now.wall - core_.peer->clock_error(core_.now) : core_.now.wall;
+}
+
 crdt::WallTime FeatureHost::slack_time() const {
-  return node::slack_time(core_.slack_clock, core_.now).value_or(core_.now.wall);
+  const auto stamped = node::slack_time(core_.slack_clock, core_.now);
+  return stamped ? *stamped : cluster_time();
 }
 
 crdt::Result<const crdt::Document*> FeatureHost::document(const std::string& key) {
@@ -172,6 +177,10 @@ slack::OwnerRank FeatureHost::owner_rank(std::string_view key) const {
 
 bool FeatureHost::all_peers_support(std::uint16_t version) const {
   return core_.peer && core_.peer->all_support(manifest_.name, version);
+}
+
+bool FeatureHost::has_older_peer(std::uint16_t version) const {
+  return core_.peer && core_.peer->knows_older(manifest_.name, version);
 }
 
 bool FeatureHost::all_peers_hold(std::uint64_t row) {

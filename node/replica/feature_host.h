@@ -34,7 +34,8 @@ class FeatureHost final : private slack::FeatureContext {
   const slack::AppSettings& settings() const override { return core_.config.app; }
   const slack::Vault& vault() const override { return vault_; }
   const crdt::Now& now() const override { return core_.now; }
-  crdt::WallTime slack_time() const override;
+  crdt::WallTime cluster_time() const override;
+  [[nodiscard]] crdt::WallTime slack_time() const override;
   std::optional<std::chrono::seconds> utc_offset(const std::string& zone,
                                                  crdt::WallTime time) const override {
     return core_.config.utc_offset ? core_.config.utc_offset(zone, time) : std::nullopt;
@@ -73,6 +74,7 @@ class FeatureHost final : private slack::FeatureContext {
   bool owns(std::string_view key) const override;
   slack::OwnerRank owner_rank(std::string_view key) const override;
   bool all_peers_support(std::uint16_t version) const override;
+  [[nodiscard]] bool has_older_peer(std::uint16_t version) const override;
   std::uint64_t log_head() const override { return core_.repository.head(); }
   bool all_peers_hold(std::uint64_t row) override;
   slack::ClusterView cluster() const override { return cluster_view(core_); }

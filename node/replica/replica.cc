@@ -3,12 +3,14 @@
 #include <utility>
 
 #include "crdt/base/deadline.h"
+#include "node/admin/grants.h"
 #include "node/core/socket_request.h"
 #include "node/replica/admin_endpoint.h"
 #include "node/replica/health.h"
 #include "node/replica/retention.h"
 #include "node/replica/slack_endpoint.h"
 #include "node/replica/status_reporter.h"
+#include "node/state/alert_refusals.h"
 
 namespace node {
 namespace {
@@ -39,6 +41,7 @@ class Replica::Impl {
     core_.repository.use(txn);
     if (core_.peer) core_.peer->tell_wall(now.wall);
     std::visit([&](const auto& kind) { on(now, kind); }, event);
+    refusals_.collect();
     collect_gossip();
     return std::exchange(core_.effects, {});
   }
@@ -67,6 +70,7 @@ class Replica::Impl {
     }
     if (health_.serve(now, request)) return;
     if (request.listener == Listener::kAdmin) {
+      refusals_.watch(request);
       return admin_.serve(now, request, [&] { return status(now); });
     }
     if (routes_.serve(request)) return;
@@ -77,7 +81,10 @@ class Replica::Impl {
     held_.cancel(gone.exchange);
     router_.cancel(gone.exchange);
     admin_.cancel(gone.exchange);
+    refusals_.cancel(gone.exchange);
   }
+
+  void on(const Now&, const DeliveryRefused& refused) { refusals_.add(refused); }
 
   void on(const Now&, const StreamDrained& drained) { admin_.streams().drained(drained.exchange); }
 
@@ -172,13 +179,14 @@ class Replica::Impl {
     status.not_ready = health_.why_not_ready(now);
     status.retention = retention_.status();
     status.since_secret_change = slack_.since_secret_change();
+    status.refused_alerts = refusals_.status();
     calls_.add_to(status);
     for (const auto& host : features_) {
       host->add_to(status);
       slack::Backlog backlog = host->feature().backlog();
       if (host->manifest().name == "board") {  // /status lists it under a key of its own.
         status.boards = {std::move(backlog), !core_.read_only()};
-      } else if (backlog.waiting > 0 || !backlog.refused.empty()) {
+      } else if (backlog.waiting + backlog.channels.count > 0 || !backlog.refused.empty()) {
         status.backlogs.emplace(host->manifest().name, std::move(backlog));
       }
     }
@@ -194,6 +202,9 @@ class Replica::Impl {
   SlackEndpoint slack_{core_, router_};
   FeatureRoutes routes_{core_, features_, held_};
   AdminEndpoint admin_{core_, routes_, held_};
+  AlertRefusals refusals_{core_.now, core_.effects, [this](std::string_view name) {
+                            return is_token_name(core_.repository, name);
+                          }};
   Health health_{core_, began_};
   Retention retention_{core_, began_};
   StatusReporter reporter_{core_};

@@ -225,14 +225,21 @@ HttpReply RequestRouter::respond(const Delivery& delivery,
   return empty_reply(delivery);
 }
 
-// A late message would confuse, so it is not retried.
+// A late message would confuse, so it is not retried. Where the app cannot post, such as in a DM
+// between two people, the user gets a DM instead. It has no buttons, which would act on that DM.
 void RequestRouter::show_ephemeral(const Delivery& delivery, const slack::ReplyTarget& to,
                                    std::string_view reply) {
-  routes_.find(delivery.request)
-      ->calls()
-      .call_soon({to.installation, slack::kPostEphemeral},
-                 slack::ephemeral_arguments(to.channel, to.user, reply, to.thread),
-                 [](const slack::ApiOutcome&) {});
+  FeatureCalls& calls = routes_.find(delivery.request)->calls();
+  const auto send_direct = [&calls, to, arguments = slack::direct_arguments(to.user, reply)] {
+    calls.call_soon({to.installation, slack::kPostMessage, to.user}, arguments,
+                    [](const slack::ApiOutcome&) {});
+  };
+  if (to.channel.empty()) return send_direct();
+  calls.call_soon({to.installation, slack::kPostEphemeral},
+                  slack::ephemeral_arguments(to.channel, to.user, reply, to.thread),
+                  [send_direct](const slack::ApiOutcome& outcome) {
+                    if (outcome.verdict == slack::ApiVerdict::kRefused) send_direct();
+                  });
 }
 
 // After a 503 Slack retries an event, but shows a user nothing. The shipped HAProxy configuration

@@ -1,7 +1,9 @@
 #include "node/replica/slack_calls.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
+#include "slack/json/json_reader.h"
 #include "slack/work/backoff.h"
 
 namespace node {
@@ -12,6 +14,19 @@ constexpr int kFailuresToStepAside = 3;
 constexpr std::chrono::seconds kAsideMin{1};
 // Each return of a peer that still fails delays work by a few seconds.
 constexpr std::chrono::minutes kAsideMax{10};
+
+// Nothing retries a view, so this is the only trace. Slack's details name the invalid field.
+std::string view_failure_text(const slack::CallTarget& target, const slack::ApiOutcome& outcome,
+                              std::string_view body) {
+  constexpr std::size_t kDetailBytesMax = 500;
+  const nlohmann::json answer = slack::parse_json(body).value_or(nullptr);
+  const nlohmann::json& details =
+      slack::child(slack::child(answer, "response_metadata"), "messages");
+  std::string text =
+      std::string(target.method) + " failed in " + target.installation + ": " + outcome.error;
+  if (!details.empty()) text.append(" ").append(slack::json_text(details), 0, kDetailBytesMax);
+  return text;
+}
 
 }  // namespace
 
@@ -33,6 +48,7 @@ crdt::Instant SlackCalls::next_at(crdt::Instant now, const slack::CallTarget& ta
   const slack::ClusterView cluster = cluster_view(core_);
   budget_.share(cluster.reachable, cluster.peers);
   crdt::Instant at = budget_.next(now, target.installation, target.method, target.channel);
+  if (target.method == slack::kOpenView) return at;  // There is no later time for it.
   const auto wait_for = [&](std::string_view method) {
     const auto outage = outages_.find({target.installation, method});
     if (outage != outages_.end()) at = std::max(at, outage->second.until);
@@ -87,6 +103,9 @@ void SlackCalls::complete(const crdt::Now& now, const ApiAnswer& answer) {
                  now.steady + std::max(answer.retry_after, std::chrono::seconds(1)));
   } else if (outcome.verdict != ApiVerdict::kDone) {
     ++refused_;
+  }
+  if (outcome.verdict != ApiVerdict::kDone && target.method.starts_with("views.")) {
+    core_.note(Level::kWarning, {}, view_failure_text(target, outcome, answer.body));
   }
   on_result(outcome);
 }

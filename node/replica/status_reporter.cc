@@ -66,6 +66,7 @@ Status StatusReporter::status(const crdt::Now& now) {
   if (stranger) status.stranger = gossip::to_hex(*stranger);
   for (gossip::PeerStatus& peer : status.peers) {
     if (peer.lag > 0) peer.lag_age = log_history_.age_beyond(peer.their_cursor, now.steady);
+    peer.clock_ahead = core_.peer->clock_ahead(now, peer.public_key);
     if (const gossip::Standing* standing = core_.peer->roster().find(peer.public_key)) {
       status.member_states.emplace(peer.public_key, gossip::name_of(standing->member.state));
     }

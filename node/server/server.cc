@@ -116,7 +116,7 @@ crdt::Result<void> Server::listen(const Config& config) {
   options.listener = Listener::kAdmin;
   options.body_bytes_max = SIZE_MAX;  // Every route has its own limit.
   options.body_limit = [this, limits](const HttpRequest& head) {
-    return limits->on_admin(head, tokens_);
+    return limits->on_admin(head, tokens_, granted_);
   };
   options.connections_max = kAdminConnectionsMax + AdminStreams::kStreamsMax;
   auto admin = HttpServer::listen(io_, options, *this);
@@ -277,6 +277,7 @@ Uuid Server::next_uuid() {
 }
 
 void Server::perform(Effects&& effects) {
+  if (effects.granted) granted_ = *std::move(effects.granted);
   for (HttpReply& reply : effects.replies) {
     if (socket_mode_ && socket_mode_->reply(reply)) continue;
     if (!slack_->reply(reply)) admin_->reply(reply);

@@ -110,8 +110,9 @@ class Server final : private Performer, private Intake {
   std::optional<RollbackDetector> rollback_detector_;  // Created with the driver.
   std::unique_ptr<Driver> driver_;
   boost::asio::signal_set signals_;
-  ConfigReloader reloader_;         // Holds the settings that are in effect.
-  std::vector<AdminToken> tokens_;  // Those beside the store.
+  ConfigReloader reloader_;          // Holds the settings that are in effect.
+  std::vector<AdminToken> tokens_;   // Those beside the store.
+  std::vector<AdminToken> granted_;  // For the body limits only.
   Timer wake_timer_;
   Timer stop_timer_;
   Timer watchdog_timer_;

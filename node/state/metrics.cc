@@ -2,6 +2,7 @@
 
 #include <cstdlib>
 #include <functional>
+#include <initializer_list>
 #include <map>
 #include <optional>
 #include <string_view>
@@ -30,36 +31,47 @@ class Exposition {
     out_ += "muster_" + name + " " + value + "\n";
   }
 
+  // Starts a metric that has labels. Follow it with add_line().
+  void begin(const std::string& name, const std::string& help) {
+    const bool counts_up = name.ends_with("_total");
+    name_ = "muster_" + name;
+    out_ += "# HELP " + name_ + " " + help + "\n";
+    out_ += "# TYPE " + name_ + (counts_up ? " counter\n" : " gauge\n");
+  }
+
+  // The values of the labels must need no escaping.
+  void add_line(std::initializer_list<std::pair<std::string_view, std::string_view>> labels,
+                const std::string& value) {
+    out_ += name_;
+    char separator = '{';
+    for (const auto& [label, text] : labels) {
+      out_.append(1, std::exchange(separator, ',')).append(label).append("=\"").append(text) += '"';
+    }
+    out_.append("} ").append(value) += '\n';
+  }
+
   // A line for each peer of which it is known.
   void add_each(const std::vector<PeerStatus>& peers, const std::string& name,
                 const std::string& help,
                 const std::function<std::optional<std::uint64_t>(const PeerStatus&)>& value_of) {
     begin(name, help);
     for (const PeerStatus& peer : peers) {
-      const auto value = value_of(peer);
-      if (!value) continue;
-      out_ += "muster_" + name + "{peer=\"" + peer.name + "\"} " + std::to_string(*value) + "\n";
+      if (const auto value = value_of(peer))
+        add_line({{"peer", peer.name}}, std::to_string(*value));
     }
   }
 
-  // A line with the value 1 for each of `keys`, which must need no escaping.
+  // A line with the value 1 for each of `keys`.
   void add_keys(const std::string& name, const std::vector<std::string>& keys,
                 const std::string& help) {
     begin(name, help);
-    for (const std::string& key : keys) {
-      out_.append("muster_").append(name).append("{key=\"").append(key).append("\"} 1\n");
-    }
+    for (const std::string& key : keys) add_line({{"key", key}}, "1");
   }
 
   [[nodiscard]] std::string take() { return std::move(out_); }
 
  private:
-  void begin(const std::string& name, const std::string& help) {
-    const bool counts_up = name.ends_with("_total");
-    out_ += "# HELP muster_" + name + " " + help + "\n";
-    out_ += "# TYPE muster_" + name + (counts_up ? " counter\n" : " gauge\n");
-  }
-
+  std::string name_;  // Of the metric that was begun last.
   std::string out_;
 };
 
@@ -127,6 +139,20 @@ void add_backup(Exposition& out, const BackupStatus& backup) {
           "1 if the last attempt at a scheduled backup failed.");
 }
 
+void add_incident_delays(Exposition& out, const Status& status) {
+  const auto notices = status.backlogs.find("notices");
+  const slack::WaitingChannels channels =
+      notices == status.backlogs.end() ? slack::WaitingChannels{} : notices->second.channels;
+  out.add("channels_waiting", channels.count, "Incidents whose channel has not been created yet.");
+  out.add_text("channel_wait_seconds", std::to_string(channels.longest_wait.count()),
+               "How long the oldest of them has waited.");
+  out.begin("alert_deliveries_refused_total", "Deliveries of alerts that were refused.");
+  for (const AlertRefusal& refusal : status.refused_alerts) {
+    out.add_line({{"token", refusal.token}, {"cause", refusal.cause}},
+                 std::to_string(refusal.count));
+  }
+}
+
 void add_peers(Exposition& out, const Status& status) {
   const std::vector<PeerStatus>& peers = status.peers;
   const auto unless_unknown = [](const PeerStatus& peer, std::uint64_t value) {
@@ -156,6 +182,10 @@ void add_peers(Exposition& out, const Status& status) {
                [](const PeerStatus& peer) { return peer.skipped; });
   out.add_each(peers, "peer_lies", "Protocol violations by the named peer.",
                [](const PeerStatus& peer) { return peer.lies; });
+  out.begin("peer_clock_ahead_seconds", "How far the named peer's clock is ahead of this one's.");
+  for (const PeerStatus& peer : peers) {
+    if (peer.clock_ahead) out.add_line({{"peer", peer.name}}, in_seconds(*peer.clock_ahead));
+  }
 }
 
 }  // namespace
@@ -207,6 +237,7 @@ std::string to_prometheus(const Status& status) {
   out.add("boards_waiting", status.boards.waiting, "Channels whose board is not up to date.");
   out.add("boards_refused", status.boards.refused.size(),
           "Channels whose board updates Slack refuses.");
+  add_incident_delays(out, status);
   if (status.system) add_system(out, *status.system);
   if (status.system) add_backup(out, status.system->backup);
   out.add("oauth_tokens_undecryptable", status.tokens.undecryptable,

@@ -87,6 +87,7 @@ void write(slack::JsonWriter& json, const gossip::PeerStatus& peer, std::string_
   json.field("member", peer.member);
   json.key("member_for_s").number(static_cast<std::int64_t>(peer.member_for.count()));
   json.key("incarnation").number(static_cast<std::int64_t>(peer.incarnation));
+  if (peer.clock_ahead) json.key("clock_ahead_ms").number(peer.clock_ahead->count());
   if (!peer.trouble.empty()) json.field("trouble", peer.trouble);
   if (peer.lies > 0) json.key("lies").number(static_cast<std::int64_t>(peer.lies));
   if (peer.doubled) json.key("doubled").boolean(true);
@@ -115,6 +116,13 @@ void write(slack::JsonWriter& json, const RetentionStatus& retention) {
 
 void write_backlog_fields(slack::JsonWriter& json, const slack::Backlog& backlog) {
   count(json, "waiting", backlog.waiting);
+  if (const slack::WaitingChannels& channels = backlog.channels; channels.count > 0) {
+    json.key("channels").begin_object();
+    count(json, "waiting", channels.count);
+    json.key("longest_wait_seconds").number(channels.longest_wait.count());
+    if (!channels.error.empty()) json.field("error", channels.error);
+    json.end_object();
+  }
   write_list(json, "missing_scopes", backlog.missing_scopes);
   if (!backlog.refused.empty()) {
     json.key("refused").begin_object();
@@ -129,6 +137,29 @@ void write(slack::JsonWriter& json, const BoardStatus& boards) {
   if (!boards.kept) json.field("why_not", "no bot token is configured");
   write_backlog_fields(json, boards);
   json.end_object();
+}
+
+void write_backlogs(slack::JsonWriter& json, const Status& status) {
+  if (status.backlogs.empty()) return;
+  json.key("backlogs").begin_object();
+  for (const auto& [feature, backlog] : status.backlogs) {
+    json.key(feature).begin_object();
+    write_backlog_fields(json, backlog);
+    json.end_object();
+  }
+  json.end_object();
+}
+
+void write_refused_alerts(slack::JsonWriter& json, const std::vector<AlertRefusal>& refusals) {
+  if (refusals.empty()) return;
+  json.key("refused_alerts").begin_array();
+  for (const AlertRefusal& refusal : refusals) {
+    json.begin_object().field("token", refusal.token).field("cause", refusal.cause);
+    count(json, "count", refusal.count);
+    json.key("seconds_ago").number(refusal.age.count());
+    json.field("error", refusal.error).end_object();
+  }
+  json.end_array();
 }
 
 void write_system_fields(slack::JsonWriter& json, const SystemFacts& system) {
@@ -206,15 +237,8 @@ std::string to_json(const Status& status) {
   write(json, status.retention);
   json.key("boards");
   write(json, status.boards);
-  if (!status.backlogs.empty()) {
-    json.key("backlogs").begin_object();
-    for (const auto& [feature, backlog] : status.backlogs) {
-      json.key(feature).begin_object();
-      write_backlog_fields(json, backlog);
-      json.end_object();
-    }
-    json.end_object();
-  }
+  write_backlogs(json, status);
+  write_refused_alerts(json, status.refused_alerts);
   if (status.system) write_system_fields(json, *status.system);
   json.key("oauth_tokens");
   write(json, status.tokens);

@@ -62,6 +62,15 @@ struct TokenCounts {
   std::uint64_t undecryptable = 0;  // Encrypted under another cluster secret.
 };
 
+// The deliveries of alerts with one token that were refused for one cause.
+struct AlertRefusal {
+  std::string token;       // Its name, "(none)" or "(unknown)".
+  std::string_view cause;  // A static string, such as "too_large".
+  std::uint64_t count = 0;
+  std::chrono::seconds age{0};  // Of the last one.
+  std::string error;            // Of the last one.
+};
+
 struct Status {
   std::string name;
   crdt::WallTime time{};           // This peer's clock.
@@ -94,6 +103,7 @@ struct Status {
   RetentionStatus retention;
   BoardStatus boards;
   std::map<std::string, slack::Backlog> backlogs;  // Of other features with unfinished work.
+  std::vector<AlertRefusal> refused_alerts;
   std::optional<SystemFacts> system;
   std::map<std::string, std::uint64_t> counters;    // By name.
   std::map<std::string, std::string> counter_help;  // For the counters that features declare.

@@ -10,9 +10,10 @@ constexpr std::size_t kSealBytes = 16;
 
 std::string_view kind_of(const node::Event& event) {
   static constexpr std::array<std::string_view, std::variant_size_v<node::Event>> kNames{
-      "is asked",        "loses a client", "gets a link",     "gets bytes",      "loses a link",
-      "dialled in vain", "hears Slack",    "wakes",           "measures itself", "drains",
-      "ends a batch",    "gets a picture", "drains a stream", "hears a webhook"};
+      "is asked",        "loses a client",  "gets a link",       "gets bytes",
+      "loses a link",    "dialled in vain", "hears Slack",       "wakes",
+      "measures itself", "drains",          "ends a batch",      "gets a picture",
+      "drains a stream", "hears a webhook", "refuses a delivery"};
   return kNames[event.index()];
 }
 

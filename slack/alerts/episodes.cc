@@ -2,10 +2,13 @@
 
 #include <algorithm>
 
+#include "crdt/base/planted.h"
+
 namespace slack::alerts {
 namespace {
 
-constexpr std::chrono::hours kLateDeliveryMax{1};  // Covers group_interval and retries.
+// Two replicas of Prometheus report starts that differ by up to their evaluation interval.
+constexpr std::chrono::minutes kStartsDifferMax{2};
 
 bool was_aware_of(const Episode& episode, const Episode& other) {
   return std::ranges::any_of(other.slots, [&](const std::string& slot) {
@@ -13,39 +16,47 @@ bool was_aware_of(const Episode& episode, const Episode& other) {
   });
 }
 
-// Whether merging would hide nothing that began after `episode` was closed.
-bool closure_extends_to(const Episode& episode, const Episode& other) {
-  if (!episode.closed_at) return true;
-  if (other.closed_at) return other.record.start <= *episode.closed_at;
-  return std::ranges::all_of(
-      other.firings, [&](const auto& firing) { return covers(episode, firing.first, true); });
+// Whether `id` is a firing that was seen and has not ended, reported with another start.
+bool is_restated(const Episode& episode, const FiringId& id) {
+  return id.start < episode.closed_at && std::ranges::any_of(episode.firings, [&](const auto& one) {
+           const auto& [other, firing] = one;
+           return other.fingerprint == id.fingerprint &&
+                  id.start <= other.start + kStartsDifferMax &&
+                  !(firing.end && *firing.end <= id.start) && was_seen(episode, other);
+         });
+}
+
+// Whether merging would hide no alert from the people who closed `episode`.
+bool accounts_for(const Episode& episode, const Episode& other) {
+  return episode.closed_at && std::ranges::all_of(other.firings, [&](const auto& firing) {
+           return covers(episode, firing.first);
+         });
 }
 
 }  // namespace
 
-bool may_be_late(const Episode& episode, const FiringId& id, crdt::WallTime now) {
-  const crdt::WallTime recently = now - kLateDeliveryMax;
-  return episode.closed_at > recently && id.start >= std::min(episode.record.start, recently);
+bool has_seen_marks(const Episode& episode) {
+  return std::ranges::any_of(episode.marks, [](const auto& mark) { return mark.second; });
 }
 
-bool covers(const Episode& episode, const FiringId& id, bool accepts_late) {
+bool was_seen(const Episode& episode, const FiringId& id) {
+  const bool began_before = id.start < episode.closed_at;
+  if (crdt::planted(crdt::Bug::kUnseenAlertSwallowed) && began_before) return true;
+  const auto mark = episode.marks.find(id.text());
+  if (mark != episode.marks.end() && mark->second) return true;
   const auto listed = episode.firings.find(id);
-  if (!episode.closed_at) return listed != episode.firings.end();
-  const bool began_before = id.start < *episode.closed_at;
-  // The second condition does not depend on the sender's clock.
-  if (listed != episode.firings.end()) {
-    return began_before || listed->second.recorded_at <= *episode.closed_at;
-  }
-  if (!began_before) return false;
-  bool had_ended = false;
-  for (const auto& [other, firing] : episode.firings) {
-    if (other.fingerprint != id.fingerprint) continue;
-    if (!firing.end || *firing.end > id.start) return true;  // Only its start has changed.
-    had_ended = true;
-  }
-  // Those who closed the incident saw this alert as resolved.
-  if (had_ended && !episode.has_unlisted()) return false;
-  return accepts_late || episode.has_unlisted();
+  const bool marked = has_seen_marks(episode);
+  // Only times are known if release 0.2.0 listed the firing or closed the incident, or if the
+  // incident has been purged.
+  if (listed == episode.firings.end()) return !marked && began_before && episode.has_unlisted();
+  return !(marked && listed->second.demand) && listed->second.recorded_at <= episode.closed_at;
+}
+
+bool covers(const Episode& episode, const FiringId& id) {
+  const auto listed = episode.firings.find(id);
+  const bool is_listed = listed != episode.firings.end();
+  if (!episode.closed_at) return is_listed;
+  return (is_listed && listed->second.end) || was_seen(episode, id) || is_restated(episode, id);
 }
 
 bool are_duplicates(const Episode& a, const Episode& b) {
@@ -53,7 +64,7 @@ bool are_duplicates(const Episode& a, const Episode& b) {
   if (!a.closed_at && !b.closed_at) return true;
   const bool overlap = std::ranges::any_of(
       a.firings, [&](const auto& firing) { return b.firings.contains(firing.first); });
-  return overlap && closure_extends_to(a, b) && closure_extends_to(b, a);
+  return overlap && (accounts_for(a, b) || accounts_for(b, a));
 }
 
 }  // namespace slack::alerts

@@ -5,13 +5,17 @@
 
 namespace slack::alerts {
 
-// Whether the first delivery of an alert, at `now`, can have been delayed past the episode's end.
-// Otherwise the alert was probably silenced until now, and needs attention.
-[[nodiscard]] bool may_be_late(const Episode& episode, const FiringId& id, crdt::WallTime now);
+// Every incident of alerts has this mark, so that closing it always sets one.
+inline constexpr std::string_view kOpeningMark = "opening";
 
-// Whether the episode accounts for the firing, so that no new incident is needed. With
-// `accepts_late`, a closed episode also accounts for unknown alerts that began before it closed.
-[[nodiscard]] bool covers(const Episode& episode, const FiringId& id, bool accepts_late);
+// Whether the episode was closed by a release that sets marks, and still has them.
+[[nodiscard]] bool has_seen_marks(const Episode& episode);
+
+// Whether the people who closed the episode had the firing before them. REQUIRES a closed episode.
+[[nodiscard]] bool was_seen(const Episode& episode, const FiringId& id);
+
+// Whether the episode accounts for the firing, so that no new incident is needed.
+[[nodiscard]] bool covers(const Episode& episode, const FiringId& id);
 
 // Whether two episodes are one that peers opened separately, without knowing of each other.
 [[nodiscard]] bool are_duplicates(const Episode& a, const Episode& b);

@@ -1,8 +1,9 @@
 #include "slack/alerts/feature.h"
 
-#include <array>
 #include <nlohmann/json.hpp>
 
+#include "slack/alerts/dry_run.h"
+#include "slack/alerts/hooks.h"
 #include "slack/alerts/intake.h"
 #include "slack/alerts/reconcile.h"
 #include "slack/alerts/rules.h"
@@ -10,6 +11,7 @@
 #include "slack/incident/links/links.h"
 #include "slack/incident/settings/store.h"
 #include "slack/incident/vocabulary/alert_source.h"
+#include "slack/text/ascii.h"
 #include "slack/work/queue.h"
 
 namespace slack::alerts {
@@ -17,24 +19,28 @@ namespace {
 
 constexpr std::string_view kAlertmanagerPath = "/api/v1/alerts/alertmanager";
 constexpr std::string_view kGrafanaPath = "/api/v1/alerts/grafana";
-constexpr std::size_t kAlertBodyBytesMax = 1 << 20;  // 200 alerts of 5 KiB.
-constexpr std::size_t kRepairsWaitingMax = 2000;     // Beyond this, the log waits.
-
-// Indexed by IntakeAction.
-constexpr std::array<std::string_view, 6> kIntakeActionNames{"ignored", "unmatched", "repeated",
-                                                             "updated", "capped",    "opened"};
+constexpr std::string_view kDryRunPath = "/api/v1/alert-rules/test";
+// Grafana's default body repeats every alert in its message, and takes up to 8 KiB for each.
+constexpr std::size_t kAlertBodyBytesMax = 16 << 20;
+constexpr std::size_t kDryRunBodyBytesMax = 1 << 20;
+constexpr std::size_t kRepairsWaitingMax = 2000;  // Beyond this, the log waits.
+constexpr int kRepairAttemptsMax = 8;             // They span about three minutes.
 
 class AlertFeature final : public Feature {
  public:
   [[nodiscard]] Manifest manifest() const override {
     return {
         .name = "alerts",
+        .version = kTokenGroupsVersion,
         .routes = {{"POST", kAlertmanagerPath, Access::kAlerts, "Receive alerts from Alertmanager",
                     kAlertBodyBytesMax},
                    {"POST", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana",
                     kAlertBodyBytesMax},
                    {"PUT", kGrafanaPath, Access::kAlerts, "Receive alerts from Grafana",
-                    kAlertBodyBytesMax}},
+                    kAlertBodyBytesMax},
+                   {"POST", kDryRunPath, Access::kOperator,
+                    "Show what a delivery would do; ?source=alertmanager|grafana&token=NAME",
+                    kDryRunBodyBytesMax}},
         .key_prefixes = {kGroupKeyPrefix, kUnmatchedKey, kChannelKeyPrefix},
         .initial_rows = 10'000,  // As for boards.
         .counters = {{"alert_deliveries", "Deliveries of alerts that were accepted."},
@@ -47,7 +53,7 @@ class AlertFeature final : public Feature {
                       "Duplicate incidents of an alert group that were merged."},
                      {"alerts_fired", "Firing alerts that were put on a timeline."},
                      {"alerts_resolved", "Resolved alerts that were put on a timeline."}},
-        .hooks = {.shared_keys = {rules_key()}}};
+        .hooks = alert_hooks()};
   }
 
   void start(FeatureContext& context) override {
@@ -56,24 +62,36 @@ class AlertFeature final : public Feature {
   }
 
   void serve(const RouteRequest& request, const Respond& respond) override {
+    const bool dry_run = request.route.path == kDryRunPath;
+    const std::string source = dry_run ? to_lower(request.query.at("source")) : "";
+    if (!source.empty() && source != "alertmanager" && source != "grafana") {
+      return respond(error_response(400, "source must be alertmanager or grafana"));
+    }
     const auto payload = parse_payload(request.body);
     if (!payload) {
-      context_->count("alert_deliveries_invalid");
+      if (!dry_run) context_->count("alert_deliveries_invalid");
       return respond(error_response(400, payload.error().message));
     }
     const auto rules = read_rules();
     if (!rules) return respond(error_response(503, rules.error().message));
-    Settings settings = settings_.get(*context_);
-    settings.declare = {};  // The permission restricts people.
-    const std::string actor(request.route.path == kGrafanaPath ? kGrafanaActor
-                                                               : kAlertmanagerActor);
-    const auto receipt = receive({*context_, settings, *rules, actor}, *payload);
+    const Settings settings = current_settings();
+    const bool grafana = request.route.path == kGrafanaPath || source == "grafana";
+    const std::string_view token = dry_run ? request.query.at("token") : "";
+    const Intake intake{
+        {*context_, settings, std::string(grafana ? kGrafanaActor : kAlertmanagerActor), dry_run},
+        *rules,
+        token.empty() ? request.caller.name : std::string(token)};
+    const auto receipt = receive(intake, *payload);
     if (!receipt) return respond(error_response(503, receipt.error().message));
-    context_->count("alert_deliveries");
-    if (receipt->action == IntakeAction::kIgnored) context_->count("alert_deliveries_ignored");
-    respond(json_response(
-        {{"action", kIntakeActionNames.at(static_cast<std::size_t>(receipt->action))},
-         {"incident", receipt->incident ? nlohmann::json(receipt->incident->name()) : nullptr}}));
+    nlohmann::json body{
+        {"action", action_name(receipt->action)},
+        {"incident", receipt->incident ? nlohmann::json(receipt->incident->name()) : nullptr}};
+    if (dry_run) {
+      body["alerts"] = explain_alerts(intake, *payload);
+    } else {
+      count_delivery(receipt->action);
+    }
+    respond(json_response(body));
   }
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
@@ -101,6 +119,18 @@ class AlertFeature final : public Feature {
   }
 
  private:
+  Settings current_settings() {
+    Settings settings = settings_.get(*context_);
+    settings.declare = {};  // The permission restricts people.
+    return settings;
+  }
+
+  void count_delivery(IntakeAction action) {
+    context_->count("alert_deliveries");
+    if (action == IntakeAction::kIgnored) context_->count("alert_deliveries_ignored");
+    if (action == IntakeAction::kCapped) context_->count("alert_deliveries_capped");
+  }
+
   // Invalid rules, which an older peer may have accepted, must not keep alerts out.
   crdt::Result<Rules> read_rules() {
     const auto document = context_->document("config/" + std::string(kRulesKey));
@@ -125,7 +155,11 @@ class AlertFeature final : public Feature {
       const std::uint64_t row = repairs_->items().at(key).row.value();
       for (const std::string& group : groups_with_unmatched(*context_)) schedule(group, row);
     } else if (key.starts_with(kGroupKeyPrefix)) {
-      reconcile_group(*context_, settings_.get(*context_), key);
+      if (reconcile_group(*context_, current_settings(), key)) return;
+      work::Attempts& attempts = repairs_->at(key);
+      if (attempts.fail(context_->now().steady) < kRepairAttemptsMax) {
+        repairs_->wait_until(key, attempts.retry_at);
+      }
     } else if (const auto id = ChannelId::from_key(key)) {
       follow_merges(*context_, *id);
     }
@@ -133,7 +167,7 @@ class AlertFeature final : public Feature {
 
   FeatureContext* context_ = nullptr;
   SettingsCache settings_;
-  std::optional<work::Queue<std::string>> repairs_;  // Document keys.
+  std::optional<work::Queue<std::string, work::Attempts>> repairs_;  // Document keys.
 };
 
 }  // namespace

@@ -30,6 +30,7 @@ void read_slot(const crdt::Document& document, const std::string& slot, Episode&
     Firing& firing = episode.firings.try_emplace(*id, Firing{crdt::WallTime::max()}).first->second;
     for (const crdt::Leaf& leaf : leaves) {
       firing.recorded_at = std::min(firing.recorded_at, time_of(leaf.rank));
+      if (!leaf.value.empty()) firing.demand = Demand::decode(leaf.value);
     }
   });
   crdt::for_each_below(document, "n/" + slot, [&](const auto&, auto, std::string_view name) {
@@ -62,6 +63,36 @@ void add_opening(Group& group, const Episode& found, const crdt::Document& docum
 
 }  // namespace
 
+crdt::Bytes Demand::encode() const {
+  crdt::ByteWriter out;
+  out.short_run(severity).short_run(rule.playbook).short_run(rule.lead).short_run(rule.workspace);
+  out.varint(rule.is_private ? 1 : 0);
+  out.varint(rule.roles.size());
+  for (const auto& [role, user] : rule.roles) out.short_run(role).short_run(user);
+  return out.take();
+}
+
+Demand Demand::decode(crdt::BytesView bytes) {
+  crdt::ByteReader in(bytes);
+  Demand demand;
+  Rule& rule = demand.rule;
+  for (std::string* text : {&demand.severity, &rule.playbook, &rule.lead, &rule.workspace}) {
+    *text = in.short_run();
+  }
+  rule.is_private = in.varint() != 0;
+  for (std::uint64_t left = in.varint(); left > 0 && !in.bad(); --left) {
+    const std::string role(in.short_run());
+    rule.roles[role] = in.short_run();
+  }
+  return demand;
+}
+
+bool Group::knows(const FiringId& id) const {
+  return std::ranges::any_of(episodes, [&](const Episode& episode) {
+    return episode.firings.contains(id) || episode.marks.contains(id.text());
+  });
+}
+
 Episode* Group::open_episode() {
   const auto found = std::find_if(episodes.rbegin(), episodes.rend(),
                                   [](const Episode& episode) { return !episode.closed_at; });
@@ -88,7 +119,8 @@ crdt::Result<std::optional<Episode>> load_episode(FeatureContext& context, Chann
         .incident = id,
         .record = {},
         .closed_at = closing_time(*document, incident, context.horizon().of(id.incident_key())),
-        .declared = incident.declared});
+        .declared = incident.declared,
+        .marks = read_alert_marks(*document)});
   }
 }
 

@@ -4,7 +4,7 @@
 // document alert/g/<group> has these paths:
 //
 //   e/<slot>           an EpisodeRecord
-//   f/<slot>/<firing>  present if the firing is on the episode's timeline
+//   f/<slot>/<firing>  present if the firing is on the episode's timeline: its Demand
 //   r/<slot>/<firing>  the time at which the firing ended, once that is on the timeline
 //   n/<slot>/<note>    present if a note about unlisted alerts is on the timeline
 //
@@ -18,8 +18,10 @@
 #include <vector>
 
 #include "slack/alerts/payload.h"
+#include "slack/alerts/rules.h"
 #include "slack/alerts/scope.h"
 #include "slack/feature/context.h"
+#include "slack/incident/model/alert_marks.h"
 #include "slack/incident/model/channel_key.h"
 
 namespace slack::alerts {
@@ -38,9 +40,19 @@ struct EpisodeRecord {
   }
 };
 
+// What an alert asks of its incident.
+struct Demand {
+  std::string severity{};  // A name, or "" for none.
+  Rule rule{};             // Without `match`.
+
+  [[nodiscard]] crdt::Bytes encode() const;
+  [[nodiscard]] static Demand decode(crdt::BytesView bytes);
+};
+
 struct Firing {
   crdt::WallTime recorded_at;
   std::optional<crdt::WallTime> end{};
+  std::optional<Demand> demand{};  // Release 0.2.0 stores neither this nor a mark.
 };
 
 // Episodes whose incidents have been merged appear as one.
@@ -53,6 +65,7 @@ struct Episode {
   bool declared = true;
   std::map<FiringId, Firing> firings{};
   std::set<std::string> notes{};
+  AlertMarks marks{};  // Of the incident. They include the firings that are not listed.
 
   [[nodiscard]] bool has_unlisted() const { return !notes.empty(); }
 };
@@ -63,6 +76,8 @@ struct Group {
 
   // Returns the newest episode whose incident is open, or nullptr.
   [[nodiscard]] Episode* open_episode();
+  // Whether an episode has received the firing.
+  [[nodiscard]] bool knows(const FiringId& id) const;
 };
 
 // Returns the key of the document for the group that `parts` identify.
@@ -70,7 +85,7 @@ struct Group {
 
 // These fail while a document is corrupt.
 [[nodiscard]] crdt::Result<Group> load_group(FeatureContext& context, const std::string& key);
-// Returns an episode with only `incident`, `closed_at` and `declared` set, after following merges.
+// Returns an episode with only what the incident's document holds, after following merges.
 // Returns nothing unless alerts have opened the incident `id`.
 [[nodiscard]] crdt::Result<std::optional<Episode>> load_episode(FeatureContext& context,
                                                                 ChannelId id);

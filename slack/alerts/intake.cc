@@ -1,9 +1,11 @@
 #include "slack/alerts/intake.h"
 
 #include <algorithm>
+#include <array>
 #include <bit>
 
 #include "crdt/base/number_in.h"
+#include "slack/alerts/demands.h"
 #include "slack/alerts/episodes.h"
 #include "slack/alerts/storm.h"
 #include "slack/alerts/unmatched.h"
@@ -37,17 +39,43 @@ std::vector<Batch> split_by_destination(const Rules& rules, const Payload& paylo
   return batches;
 }
 
+std::vector<FiringId> ids_of(const Alerts& alerts) {
+  std::vector<FiringId> ids;
+  ids.reserve(alerts.size());
+  for (const Alert* alert : alerts) ids.push_back(alert->id);
+  return ids;
+}
+
+// Release 0.2.0 has one group for all tokens. It stays in use while such a peer runs, and for as
+// long as its alerts are delivered.
+crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, const Batch& batch) {
+  FeatureContext& context = intake.recording.context;
+  const std::string& actor = intake.recording.actor;
+  const std::string_view visibility = batch.is_private ? "private" : "";
+  const auto knows_any = [&](const Group& group) {
+    return std::ranges::any_of(payload.alerts,
+                               [&](const Alert& one) { return group.knows(one.id); });
+  };
+  auto own = load_group(
+      context, group_key({actor, payload.group_key, batch.workspace, visibility, intake.token}));
+  if (!own || knows_any(*own) || own->open_episode() != nullptr) return own;
+  auto shared =
+      load_group(context, group_key({actor, payload.group_key, batch.workspace, visibility}));
+  if (!shared || knows_any(*shared) || context.has_older_peer(kTokenGroupsVersion)) return shared;
+  return own;
+}
+
 class BatchIntake {
  public:
   BatchIntake(const Intake& intake, const Payload& payload, const Batch& batch, Group group)
       : intake_(intake),
         payload_(payload),
         batch_(batch),
-        recorder_(intake.context, intake.settings, intake.actor, std::move(group)) {}
+        recorder_(intake.recording, std::move(group)) {}
 
   // Returns nothing if the store failed.
   std::optional<Receipt> run() {
-    const Alerts fresh = list_late_alerts();
+    const Alerts fresh = list_covered_alerts();
     if (Episode* open = fresh.empty() ? nullptr : recorder_.group().open_episode()) {
       list(*open, fresh);
     } else if (!fresh.empty()) {
@@ -66,100 +94,131 @@ class BatchIntake {
   Episode* episode_covering(const FiringId& id) {
     Episode* found = nullptr;
     for (Episode& episode : recorder_.group().episodes) {
-      if (!covers(episode, id, may_be_late(episode, id, recorder_.now()))) continue;
+      if (!covers(episode, id)) continue;
       if (found == nullptr || episode.firings.contains(id)) found = &episode;
     }
     return found;
   }
 
   // Returns the firing alerts that no episode covers.
-  Alerts list_late_alerts() {
+  Alerts list_covered_alerts() {
     Alerts fresh;
-    std::map<std::size_t, Alerts> late;  // By the episode's position.
+    std::map<std::size_t, Alerts> covered;  // By the episode's position.
     std::vector<Episode>& episodes = recorder_.group().episodes;
     for (const Alert* alert : batch_.firing) {
       const Episode* episode = episode_covering(alert->id);
       if (episode == nullptr) {
         fresh.push_back(alert);
-        continue;
+      } else {
+        covered[static_cast<std::size_t>(episode - episodes.data())].push_back(alert);
       }
-      known_in_ = episode->incident;
-      late[static_cast<std::size_t>(episode - episodes.data())].push_back(alert);
     }
-    for (const auto& [position, alerts] : late) list(episodes[position], alerts);
+    for (const auto& [position, alerts] : covered) list(episodes[position], alerts);
     return fresh;
   }
 
-  // The count is noted again each time it doubles.
-  void list(Episode& episode, const Alerts& alerts) {
-    std::vector<Report> reports;
+  // The most severe come first. An alert that people have closed no longer demands a severity.
+  std::vector<std::pair<const Alert*, Demand>> rank(const Alerts& alerts) {
+    std::vector<std::pair<const Alert*, Demand>> ranked;
+    ranked.reserve(alerts.size());
     for (const Alert* alert : alerts) {
-      if (episode.firings.contains(alert->id)) continue;
-      reports.push_back({alert->id, reports.size() < kListedAlertsMax ? alert_text(*alert) : ""});
+      Demand& demand = ranked.emplace_back(alert, demand_of(intake_, *alert)).second;
+      for (const Episode& episode : recorder_.group().episodes) {
+        if (episode.closed_at && was_seen(episode, alert->id)) demand.severity.clear();
+      }
     }
+    std::ranges::stable_sort(ranked, {}, [&](const auto& one) {
+      return intake_.recording.settings.severity_position(one.second.severity);
+    });
+    return ranked;
+  }
+
+  Demand highest_demand(const Alerts& alerts) { return rank(alerts).front().second; }
+
+  // Only those that can fit on the timeline get a text.
+  std::vector<Report> reports_of(const Alerts& alerts, const Episode& episode) {
+    std::vector<Report> reports;
+    std::size_t texts = 0;
+    for (auto& [alert, demand] : rank(alerts)) {
+      const bool shown = !episode.firings.contains(alert->id) && texts++ < kListedAlertsMax;
+      std::string text = shown ? alert_text(*alert, intake_.token) : "";
+      reports.push_back({alert->id, std::move(text), std::move(demand)});
+    }
+    return reports;
+  }
+
+  // The count of unlisted alerts is noted again each time it doubles.
+  void list(Episode& episode, const Alerts& alerts) {
+    const std::vector<Report> reports = reports_of(alerts, episode);
     known_in_ = episode.incident;
-    const std::size_t unlisted =
-        recorder_.list(episode, reports, kListedAlertsMax) + payload_.truncated;
+    recorder_.escalate(episode, reports.front().demand);
+    const std::vector<FiringId> left_out = recorder_.list(episode, reports, kListedAlertsMax);
+    const std::size_t unlisted = left_out.size() + payload_.truncated;
     const auto level = static_cast<int>(std::bit_width(unlisted));
     const bool noted = std::ranges::any_of(episode.notes, [&](const std::string& note) {
       return crdt::number_in<int>(note).value_or(0) >= level;
     });
-    if (unlisted == 0 || noted) return;
-    recorder_.note_once(episode, std::to_string(level), EventType::kAlertsCapped,
-                        count_of(unlisted, "more firing alert") + ", too many to list here");
-  }
-
-  // The most severe alert chooses the rule.
-  [[nodiscard]] Opening opening_for(const Alerts& alerts) const {
-    const auto severity_of = [&](const Alert* alert) {
-      return severity_for(intake_.settings, intake_.rules.rule_for(alert->labels), alert->labels);
-    };
-    const Alert* worst = alerts.front();
-    const Severity* severity = severity_of(worst);
-    for (const Alert* alert : alerts) {
-      const Severity* other = severity_of(alert);
-      if (other == nullptr || (severity != nullptr && severity <= other)) continue;
-      worst = alert;
-      severity = other;
+    if (unlisted > 0 && !noted) {
+      recorder_.note_once(episode, std::to_string(level), EventType::kAlertsCapped,
+                          count_of(unlisted, "more firing alert") + ", too many to list here");
     }
-    return {group_title(payload_.group_labels, alerts), severity,
-            intake_.rules.rule_for(worst->labels)};
+    recorder_.mark(episode, left_out);
   }
 
   std::optional<Recorder> load_summary() {
-    auto summary = load_group(intake_.context, summary_key(batch_.workspace));
+    auto summary = load_group(intake_.recording.context, summary_key(batch_.workspace));
     failed_ |= !summary;
     if (!summary) return std::nullopt;
-    return Recorder(intake_.context, intake_.settings, intake_.actor, *std::move(summary));
+    return Recorder(intake_.recording, *std::move(summary));
   }
 
   void open_or_cap(const Alerts& fresh) {
     auto summary = load_summary();
     if (!summary) return;
-    const FiringId entry = summary_entry(recorder_.group().key, fresh.back()->id.start);
+    std::optional<ChannelId> closed_summary;
+    Alerts unseen = fresh;
+    std::erase_if(unseen, [&](const Alert* alert) {
+      const auto shown_in = summary_that_showed(summary->group(), recorder_.group().key, alert->id);
+      if (shown_in) closed_summary = shown_in;
+      return shown_in.has_value();
+    });
     // A summary does not say what a private group is about, so that still needs its own incident.
-    const auto listing = summary_listing(summary->group(), entry);
-    if (listing && !batch_.is_private) {
-      summary_ = {IntakeAction::kRepeated, listing};
-      return;
+    const Alerts& wanting = batch_.is_private ? fresh : unseen;
+    const Demand demand = wanting.empty() ? Demand{} : highest_demand(wanting);
+    if (!wanting.empty() && !is_storm(intake_.recording, intake_.rules.storm, demand.severity)) {
+      open(wanting, demand);
+    } else if (unseen.empty()) {
+      summary_ = {IntakeAction::kRepeated, closed_summary};
+    } else {
+      cap(*summary, unseen);
     }
-    const Opening opening = opening_for(fresh);
-    const StormLimit& limit = intake_.rules.storm;
-    if (is_storm(intake_.context, limit)) {
-      const Report report{entry, batch_.is_private ? "A private group" : summary_text(fresh)};
-      summary_ = {IntakeAction::kCapped, add_to_summary(*summary, limit, report, opening)};
-      failed_ |= !summary->finish();
-      intake_.context.count("alert_deliveries_capped");
-      return;
-    }
-    Episode& episode = recorder_.open(fresh.front()->id.start, opening);
-    list(episode, fresh);
+  }
+
+  void open(const Alerts& alerts, const Demand& demand) {
+    Episode& episode = recorder_.open({alerts.front()->id, "", demand},
+                                      group_title(payload_.group_labels, alerts), ids_of(alerts));
+    list(episode, alerts);
     list(episode, batch_.firing);  // Including those that have been firing since an earlier one.
-    if (recorder_.opened()) failed_ |= !count_opening(intake_.context, limit, episode.incident);
+    if (!recorder_.opened() || intake_.recording.dry_run) return;
+    failed_ |= !count_opening(intake_.recording.context, intake_.rules.storm, episode.incident,
+                              demand.severity);
+  }
+
+  void cap(Recorder& summary, const Alerts& alerts) {
+    Report entry{summary_entry(recorder_.group().key, alerts.back()->id.start),
+                 batch_.is_private ? "A private group" : summary_text(alerts),
+                 {highest_demand(alerts).severity}};
+    entry.demand.rule.workspace = batch_.workspace;
+    const Episode* open = summary.group().open_episode();
+    const bool was_listed = open != nullptr && open->firings.contains(entry.id);
+    const ChannelId incident = add_to_summary(summary, intake_.rules.storm, entry, ids_of(alerts));
+    failed_ |= !summary.finish();
+    const bool repeats = was_listed && !summary.changed();
+    summary_ = {repeats ? IntakeAction::kRepeated : IntakeAction::kCapped, incident};
   }
 
   [[nodiscard]] std::string summary_text(const Alerts& alerts) const {
-    const std::string first = alert_text(*alerts.front());
+    const std::string first = alert_text(*alerts.front(), intake_.token);
     const std::size_t count = alerts.size() + payload_.truncated;
     return group_title(payload_.group_labels, alerts) + '\n' +
            (count > 1 ? "first of " + count_of(count, "alert") + ": " : "") + first;
@@ -177,7 +236,8 @@ class BatchIntake {
       const Episode* episode = known_in_ ? nullptr : episode_covering(alert->id);
       if (episode != nullptr) known_in_ = episode->incident;
     }
-    failed_ |= !keep_unmatched(intake_.context, recorder_.group().key, unmatched);
+    if (intake_.recording.dry_run) unmatched.clear();
+    failed_ |= !keep_unmatched(intake_.recording.context, recorder_.group().key, unmatched);
     if (batch_.firing.empty() && payload_.truncated == 0) note_group_resolved(last_end);
   }
 
@@ -204,12 +264,27 @@ class BatchIntake {
 
 }  // namespace
 
+std::string_view action_name(IntakeAction action) {
+  constexpr std::array<std::string_view, 6> kNames{"ignored", "unmatched", "repeated",
+                                                   "updated", "capped",    "opened"};
+  return kNames.at(static_cast<std::size_t>(action));
+}
+
+Demand demand_of(const Intake& intake, const Alert& alert) {
+  const Rule& rule = intake.rules.rule_for(alert.labels);
+  const Severity* severity = severity_for(intake.recording.settings, rule, alert.labels);
+  return {severity == nullptr ? "" : severity->name,
+          {.playbook = rule.playbook,
+           .lead = rule.lead,
+           .roles = rule.roles,
+           .workspace = rule.workspace,
+           .is_private = rule.is_private}};
+}
+
 crdt::Result<Receipt> receive(const Intake& intake, const Payload& payload) {
   Receipt receipt;
   for (const Batch& batch : split_by_destination(intake.rules, payload)) {
-    const std::string key = group_key(
-        {intake.actor, payload.group_key, batch.workspace, batch.is_private ? "private" : ""});
-    auto group = load_group(intake.context, key);
+    auto group = find_group(intake, payload, batch);
     if (!group) return group.error();
     const auto done = BatchIntake(intake, payload, batch, *std::move(group)).run();
     if (!done) return crdt::Error("this peer could not store the alerts; try another one");

@@ -1,11 +1,12 @@
 // Carries out one delivery: applies the rules, and opens or updates the group's incident.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 
+#include "slack/alerts/recorder.h"
 #include "slack/alerts/rules.h"
-#include "slack/feature/context.h"
 
 namespace slack::alerts {
 
@@ -14,17 +15,24 @@ inline constexpr std::size_t kListedAlertsMax = 50;  // On one timeline. People 
 // In order of importance: a delivery that does several things reports the last.
 enum class IntakeAction { kIgnored, kUnmatched, kRepeated, kUpdated, kCapped, kOpened };
 
+// Returns the value of "action" in a response.
+[[nodiscard]] std::string_view action_name(IntakeAction action);
+
 struct Receipt {
   IntakeAction action = IntakeAction::kIgnored;
   std::optional<ChannelId> incident{};
 };
 
 struct Intake {
-  FeatureContext& context;
-  const Settings& settings;
+  Recording recording;
   const Rules& rules;
-  std::string actor;  // Names the source, such as "@alertmanager".
+  std::string token;  // The name of the sender's token. Each has groups of its own.
 };
+
+// The version of the feature from which groups are kept apart by token.
+inline constexpr std::uint16_t kTokenGroupsVersion = 2;
+
+[[nodiscard]] Demand demand_of(const Intake& intake, const Alert& alert);
 
 // After an error, part of the delivery may be stored. Repeating it completes the rest.
 [[nodiscard]] crdt::Result<Receipt> receive(const Intake& intake, const Payload& payload);

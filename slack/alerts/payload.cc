@@ -17,7 +17,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr std::size_t kPayloadAlertsMax = 10'000;  // More than fit in a body of 1 MiB.
+constexpr std::size_t kPayloadAlertsMax = 50'000;  // More than fit in the largest body.
 constexpr std::int64_t kTruncatedMax = 1'000'000'000;
 
 // Keeps the milliseconds, which tell whether an alert began before or after a resolution.
@@ -66,13 +66,29 @@ std::uint64_t fingerprint_of(const nlohmann::json& alert, const Labels& labels) 
 }
 
 std::vector<AlertLink> read_alert_links(const nlohmann::json& alert, const Labels& annotations) {
+  std::string dashboard = scalar_text(child(alert, "dashboardURL"));
+  for (const char* name : {"dashboard_url", "dashboard"}) {
+    if (dashboard.empty()) dashboard = label_value(annotations, name);
+  }
   std::vector<AlertLink> links{{"Runbook", std::string(label_value(annotations, "runbook_url"))},
                                {"Source", scalar_text(child(alert, "generatorURL"))},
-                               {"Dashboard", scalar_text(child(alert, "dashboardURL"))},
+                               {"Dashboard", std::move(dashboard)},
                                {"Panel", scalar_text(child(alert, "panelURL"))},
                                {"Silence", scalar_text(child(alert, "silenceURL"))}};
   std::erase_if(links, [](const AlertLink& link) { return link.url.empty(); });
   return links;
+}
+
+// Grafana before version 9 sends only valueString.
+std::string read_values(const nlohmann::json& alert) {
+  const nlohmann::json& values = child(alert, "values");
+  if (!values.is_object() || values.empty()) return scalar_text(child(alert, "valueString"));
+  std::string text;
+  for (const auto& item : values.items()) {
+    text.append(text.empty() ? "" : ", ").append(item.key()).append("=");
+    text += scalar_text(item.value());
+  }
+  return text;
 }
 
 Alert read_alert(const ValueReader& item, bool group_resolved) {
@@ -80,6 +96,7 @@ Alert read_alert(const ValueReader& item, bool group_resolved) {
   if (!item.json().is_object()) item.fail("expected an object");
   alert.labels = read_labels(item["labels"]);
   alert.annotations = read_labels(item["annotations"]);
+  alert.values = read_values(item.json());
   alert.links = read_alert_links(item.json(), alert.annotations);
   const auto start = parse_alert_time(string_at(item.json(), "startsAt"));
   if (!start) item["startsAt"].fail(R"(expected a time such as "2026-03-01T14:05:09Z")");
@@ -108,9 +125,16 @@ std::optional<FiringId> FiringId::from_text(std::string_view text) {
 }
 
 crdt::Result<Payload> parse_payload(std::string_view body) {
+  if (const auto limit = json_limit_exceeded(body)) return crdt::Error("$: the body " + *limit);
   const auto parsed = parse_json_file(body, RepeatedKeys::kKeepLastInArrays);
   if (!parsed) return parsed.error();
-  if (!parsed->is_object()) return crdt::Error(R"($: expected an object with an "alerts" array)");
+  if (!child(*parsed, "alerts").is_array()) {
+    const bool legacy = member(*parsed, "ruleName") != nullptr;
+    return crdt::Error(
+        std::string(R"($: expected Alertmanager's or Grafana's format, with an "alerts" array)") +
+        (legacy ? "; this is the format of Grafana's legacy alerting, which is not supported"
+                : ""));
+  }
   std::optional<crdt::Error> error;
   const ValueReader root(*parsed, error);
   Payload payload;

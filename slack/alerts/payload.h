@@ -39,6 +39,7 @@ struct Alert {
   std::optional<crdt::WallTime> end{};  // Set if the alert is resolved. Not before the start.
   Labels labels{};
   Labels annotations{};
+  std::string values{};  // Of Grafana's queries, such as "A=97.5, B=1".
   std::vector<AlertLink> links{};
 };
 

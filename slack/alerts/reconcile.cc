@@ -1,5 +1,9 @@
 #include "slack/alerts/reconcile.h"
 
+#include <algorithm>
+
+#include "crdt/base/planted.h"
+#include "slack/alerts/demands.h"
 #include "slack/alerts/episodes.h"
 #include "slack/alerts/unmatched.h"
 #include "slack/incident/links/links.h"
@@ -32,6 +36,39 @@ std::vector<Ending> recorded_endings(const Group& group) {
   return endings;
 }
 
+// Moves the firings that are stranded in closed episodes to an open one. Returns false if the text
+// of one has not reached this peer.
+bool report_unseen_firings(Recorder& recorder, const Settings& settings) {
+  std::vector<Episode>& episodes = recorder.group().episodes;
+  std::vector<Report> reports;
+  std::string title;
+  for (const Episode& episode : episodes) {
+    if (!episode.closed_at || !episode.declared) continue;
+    for (const auto& [id, firing] : episode.firings) {
+      const auto is_covering = [&id = id](const Episode& one) { return covers(one, id); };
+      // Without the mark, the incident's document is older than the group's.
+      if (!firing.demand || !episode.marks.contains(id.text())) continue;
+      if (std::ranges::any_of(episodes, is_covering)) continue;
+      reports.push_back({id, recorder.text_of(episode, id), *firing.demand});
+      title = recorder.first_title_of(episode);
+      if (title.empty() || reports.back().text.empty()) return false;
+    }
+  }
+  if (reports.empty()) return true;
+  std::vector<FiringId> ids;
+  ids.reserve(reports.size());
+  for (const Report& report : reports) ids.push_back(report.id);
+  std::ranges::stable_sort(reports, {}, [&](const Report& report) {
+    return settings.severity_position(report.demand.severity);
+  });
+  const Report first{std::ranges::min(ids), "", reports.front().demand};
+  Episode* open = recorder.group().open_episode();
+  Episode& target = open != nullptr ? *open : recorder.open(first, title, ids);
+  recorder.escalate(target, first.demand);
+  recorder.list(target, reports, target.firings.size() + reports.size());
+  return true;
+}
+
 // Among links of the lowest rank, the smaller name is used.
 void link_channel_to(FeatureContext& context, const std::string& channel, const ChannelId& source,
                      const ChannelId& target) {
@@ -56,18 +93,24 @@ void forget_sources(FeatureContext& context, const crdt::Document& document,
 
 }  // namespace
 
-void reconcile_group(FeatureContext& context, const Settings& settings, const std::string& key) {
+bool reconcile_group(FeatureContext& context, const Settings& settings, const std::string& key) {
   auto group = load_group(context, key);
-  if (!group || group->episodes.empty()) return;
-  for (std::size_t left = group->episodes.size(); left > 1 && merge_one_pair(context, *group);
-       --left) {
+  for (std::size_t left = group ? group->episodes.size() : 0;
+       left > 1 && group && merge_one_pair(context, *group); --left) {
     group = load_group(context, key);
-    if (!group || group->episodes.empty()) return;
   }
-  Recorder recorder(context, settings, group->episodes.back().record.actor, *group);
+  if (!group || group->episodes.empty()) return group.has_value();
+  Recorder recorder({context, settings, group->episodes.back().record.actor}, *group);
   for (const Ending& ending : recorded_endings(*group)) recorder.end(ending);
   apply_unmatched(context, recorder);
-  if (!recorder.finish()) context.warn("could not note the resolution of an alert");
+  const bool complete = report_unseen_firings(recorder, settings);
+  for (const Episode& episode : recorder.group().episodes) {
+    if (crdt::planted(crdt::Bug::kSeverityNotRaised)) break;
+    recorder.escalate(episode, {highest_severity(settings, episode)});
+  }
+  if (recorder.finish()) return complete;
+  context.warn("could not store the repair of a group of alerts");
+  return false;
 }
 
 void follow_merges(FeatureContext& context, const ChannelId& id) {

@@ -11,8 +11,11 @@
 
 namespace slack::alerts {
 
-// Merges duplicate episodes, and notes resolutions that arrived apart from their firing.
-void reconcile_group(FeatureContext& context, const Settings& settings, const std::string& key);
+// Merges duplicate episodes, notes resolutions that arrived apart from their firing, reports the
+// alerts that reached an incident while it was being closed elsewhere, and raises severities.
+// Returns false if that needs data that this peer lacks.
+[[nodiscard]] bool reconcile_group(FeatureContext& context, const Settings& settings,
+                                   const std::string& key);
 
 // Copies later changes of a merged incident, points its channel at the remaining incident, and
 // extends a `forget` to the incidents that were merged into this one.

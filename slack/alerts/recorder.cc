@@ -3,39 +3,15 @@
 #include <algorithm>
 
 #include "crdt/base/planted.h"
+#include "slack/alerts/demands.h"
 #include "slack/alerts/episodes.h"
 #include "slack/feature/packed.h"
 #include "slack/incident/change/apply.h"
-#include "slack/incident/change/channel_request.h"
-#include "slack/incident/change/lifecycle.h"
 #include "slack/incident/settings/store.h"
+#include "slack/incident/vocabulary/alert_source.h"
 
 namespace slack::alerts {
 namespace {
-
-// Another peer may repeat the opening at any later time. With the lowest rank, its values neither
-// replace nor conflict with what people have set. The declaration keeps its rank, which is the
-// incident's start; read_field() makes it yield.
-void lower_initial_ranks(Draft& draft) {
-  for (const Event& event : draft.activity().events) {
-    const auto field = event.field();
-    if (!field || field->kind <= FieldKind::kDeclared) continue;
-    draft.edit().write_ranked(field->path(), event.after, crdt::kLowestRank, draft.edit().stamp());
-  }
-}
-
-void write_opening(Draft& draft, const Opening& opening, bool has_playbook) {
-  const Rule& rule = opening.rule;
-  SetIncident change{.title = opening.title};
-  if (opening.severity != nullptr) change.severity = opening.severity->name;
-  if (!rule.lead.empty()) change.lead = rule.lead;
-  set_incident(draft, change);
-  for (const auto& [role, user] : rule.roles) set_role(draft, {role, user});
-  if (has_playbook) run_playbook(draft, {rule.playbook});
-  request_channel(draft, rule.is_private,
-                  {rule.workspace == kDefaultWorkspace ? "" : rule.workspace});
-  if (!crdt::planted(crdt::Bug::kOpeningOverwritesEdits)) lower_initial_ranks(draft);
-}
 
 // A group forgets its lowest-ranked episodes first. A new one must therefore outrank the others,
 // even if this peer's clock is behind.
@@ -50,76 +26,123 @@ crdt::Rank rank_of_new_episode(const crdt::Edit& edit) {
 
 }  // namespace
 
-Recorder::Recorder(FeatureContext& context, const Settings& settings, std::string actor,
-                   Group group)
-    : context_(context),
-      settings_(settings),
-      actor_(std::move(actor)),
+Recorder::Recorder(Recording recording, Group group)
+    : recording_(std::move(recording)),
+      context_(recording_.context),
       group_(std::move(group)),
-      now_(std::chrono::floor<std::chrono::seconds>(context.slack_time())) {}
+      now_(std::chrono::floor<std::chrono::seconds>(context_.slack_time())) {}
 
-Episode& Recorder::open(crdt::WallTime start, const Opening& opening) {
-  ChannelId id;
-  // A merge can have closed the episode of this start without covering it. Each retry skips a slot.
+Episode& Recorder::open(const Report& first, const std::string& title,
+                        const std::vector<FiringId>& firings) {
+  const crdt::WallTime start = first.id.start;
+  const auto suffices = [&](const Episode& episode) {
+    return !episode.closed_at ||
+           std::ranges::all_of(firings, [&](const FiringId& id) { return covers(episode, id); });
+  };
+  // A closed episode can have the same start without covering the alerts. Each retry skips a slot.
   for (std::size_t attempt = 0;; ++attempt) {
-    id = ChannelId::placeholder(
-        opening.rule.workspace,
+    const ChannelId id = ChannelId::placeholder(
+        first.demand.rule.workspace,
         crdt::request_id_of({group_.key, FiringId{start}.text(), std::to_string(attempt)}));
     const auto known = std::ranges::find_if(
         group_.episodes, [&](const Episode& one) { return one.slots.contains(id.channel); });
-    if (known == group_.episodes.end()) break;
-    if (!known->closed_at || start < *known->closed_at) return *known;
+    if (known != group_.episodes.end()) {
+      if (suffices(*known)) return *known;
+      continue;
+    }
+    const auto stored = load_episode(context_, id);
+    failed_ |= !stored;
+    if (stored && *stored) {
+      if (suffices(**stored)) return add_episode(**stored, id, start);
+      continue;
+    }
+    const crdt::RequestId request = crdt::planted(crdt::Bug::kOpeningOverwritesEdits)
+                                        ? context_.unique_id()
+                                        : crdt::request_id_of({"alert opening", id.name()});
+    const Demand demand = feasible(first.demand);
+    write(id, request, [&](Draft& draft) {
+      write_opening(draft, title, demand);
+      draft.edit().write(kGroupPath, group_.key);
+    });
+    if (!failed_) {
+      opened_ = id;
+      count("alert_incidents_opened");
+    }
+    return add_episode({id, {}}, id, start);
   }
-  const auto stored = load_episode(context_, id);
-  failed_ |= !stored;
-  if (stored && !*stored) declare(id, opening);
-  Episode episode = stored && *stored ? **stored : Episode{id, {}};
-  episode.record = {id.installation, actor_, start, {}};
-  episode.slots = {id.channel};
+}
+
+Episode& Recorder::add_episode(Episode episode, const ChannelId& slot, crdt::WallTime start) {
+  episode.record = {slot.installation, recording_.actor, start, {}};
+  episode.slots = {slot.channel};
   for (const Episode& other : group_.episodes) {
-    for (const std::string& slot : other.slots) episode.record.known += slot;
+    for (const std::string& known : other.slots) episode.record.known += known;
   }
-  marks_.emplace_back("e/" + id.channel, pack(episode.record));
+  entries_.emplace_back("e/" + slot.channel, pack(episode.record));
   adds_episode_ = true;
   return group_.episodes.emplace_back(std::move(episode));
 }
 
-void Recorder::declare(const ChannelId& id, const Opening& opening) {
-  const std::string& playbook = opening.rule.playbook;
-  const bool has_playbook = !playbook.empty() && std::ranges::count(read_playbooks(context_),
-                                                                    playbook, &Playbook::name) > 0;
-  if (!playbook.empty() && !has_playbook) {
+Demand Recorder::feasible(Demand demand) {
+  if (!is_more_severe(recording_.settings, demand.severity, "")) demand.severity.clear();
+  std::string& playbook = demand.rule.playbook;
+  if (!playbook.empty() &&
+      std::ranges::count(read_playbooks(context_), playbook, &Playbook::name) == 0) {
     context_.warn("an alert rule names the playbook " + playbook + ", which does not exist");
+    playbook.clear();
   }
-  const crdt::RequestId request = crdt::planted(crdt::Bug::kOpeningOverwritesEdits)
-                                      ? context_.unique_id()
-                                      : crdt::request_id_of({"alert opening", id.name()});
-  write(id, request, [&](Draft& draft) {
-    write_opening(draft, opening, has_playbook);
-    draft.edit().write(kGroupPath, group_.key);
-  });
-  if (failed_) return;
-  opened_ = id;
-  context_.count("alert_incidents_opened");
+  return demand;
 }
 
-std::size_t Recorder::list(Episode& episode, const std::vector<Report>& reports,
-                           std::size_t listed_max) {
-  std::size_t unlisted = 0;
+std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>& reports,
+                                     std::size_t listed_max) {
+  std::vector<FiringId> listed;
+  std::vector<FiringId> unlisted;
+  std::string highest = highest_severity(recording_.settings, episode);
   for (const Report& report : reports) {
     if (episode.firings.contains(report.id)) continue;
-    if (episode.firings.size() >= listed_max) {
-      ++unlisted;
+    if (is_more_severe(recording_.settings, report.demand.severity, highest)) {
+      highest = report.demand.severity;
+    } else if (episode.firings.size() >= listed_max) {
+      unlisted.push_back(report.id);
       continue;
     }
     const std::string name = report.id.text();
     add_event(episode, name,
               {.type = EventType::kAlertFired, .subject = name, .after = report.text});
-    remember('f', episode, name);
-    episode.firings.emplace(report.id, Firing{now_});
-    context_.count("alerts_fired");
+    remember('f', episode, name, report.demand.encode());
+    episode.firings.emplace(report.id, Firing{now_, {}, report.demand});
+    listed.push_back(report.id);
+    count("alerts_fired");
   }
+  mark(episode, listed);
   return unlisted;
+}
+
+void Recorder::mark(Episode& episode, const std::vector<FiringId>& firings) {
+  std::vector<std::string> added;
+  for (const FiringId& id : firings) {
+    if (episode.marks.size() >= kAlertMarksMax && !episode.firings.contains(id)) continue;
+    if (episode.marks.emplace(id.text(), false).second) added.push_back(id.text());
+  }
+  if (added.empty() || !episode.declared) return;
+  update(episode.incident.incident_key(), [&](crdt::Edit& edit) {
+    for (const std::string& name : added) add_alert_mark(edit, name);
+  });
+}
+
+void Recorder::escalate(const Episode& episode, const Demand& demand) {
+  const Settings& settings = recording_.settings;
+  if (episode.closed_at || opened_ == episode.incident) return;
+  if (!is_more_severe(settings, demand.severity, "")) return;
+  const bool runs_rule =
+      is_more_severe(settings, demand.severity, highest_severity(settings, episode));
+  const Demand applied = runs_rule ? feasible(demand) : demand;
+  write(episode.incident,
+        crdt::request_id_of({"alert escalation", episode.incident.name(), demand.severity}),
+        [&](Draft& draft) { write_escalation(draft, applied, runs_rule); });
+  update(episode.incident.incident_key(),
+         [&](crdt::Edit& edit) { settle_severity(edit, settings, demand.severity); });
 }
 
 void Recorder::note_once(Episode& episode, const std::string& name, EventType type,
@@ -135,22 +158,23 @@ bool Recorder::end(const Ending& ending) {
     listed |= episode.firings.contains(ending.id);
     for (auto& [id, firing] : episode.firings) {
       if (firing.end || !ends_with_it(id, ending.id, ending.end)) continue;
-      const std::string name = ending.name.empty() ? name_on_timeline(episode, id) : ending.name;
+      std::string name = ending.name.empty() ? text_of(episode, id) : ending.name;
+      name.resize(std::min(name.find('\n'), name.size()));
       add_event(episode, id.text(),
                 {.type = EventType::kAlertResolved, .subject = id.text(), .after = name});
       remember('r', episode, id.text(), pack(ending.end));
       firing.end = ending.end;
-      context_.count("alerts_resolved");
+      count("alerts_resolved");
     }
   }
   return listed;
 }
 
 bool Recorder::finish() {
-  if (failed_ || marks_.empty()) return !failed_;
-  return context_.update(group_.key, now_, [&](crdt::Edit& edit) {
+  if (entries_.empty()) return !failed_;
+  update(group_.key, [&](crdt::Edit& edit) {
     if (adds_episode_) keep_newest_episodes(edit, kEpisodesKept - 1);
-    for (const auto& [path, value] : marks_) {
+    for (const auto& [path, value] : entries_) {
       if (path.starts_with("e/")) {
         edit.write_ranked(path, value, rank_of_new_episode(edit), edit.stamp());
       } else {
@@ -158,20 +182,28 @@ bool Recorder::finish() {
       }
     }
   });
+  return !failed_;
 }
 
 void Recorder::write(const ChannelId& id, const crdt::RequestId& request,
                      const std::function<void(Draft&)>& change) {
   if (failed_) return;
-  const ClusterView cluster = context_.cluster();
-  const Situation situation{.id = id,
-                            .now = context_.now().wall,
-                            .letter = cluster.letter,
-                            .split = cluster.partitioned(),
-                            .settings = settings_,
-                            .playbooks = [this] { return read_playbooks(context_); }};
-  failed_ = commit_draft(context_, situation, {request, actor_, now_}, change).has_value();
-  changed_ = id;
+  const auto attempt = [&](Draft& draft) {
+    change(draft);
+    if (draft.changed()) changed_ = id;
+    if (recording_.dry_run) draft.refuse({});
+  };
+  const auto refusal = commit_draft(context_, situation_of(context_, id, recording_.settings),
+                                    {request, recording_.actor, now_}, attempt);
+  failed_ = refusal && !recording_.dry_run;
+}
+
+void Recorder::update(const std::string& key, const std::function<void(crdt::Edit&)>& change) {
+  if (!failed_ && !recording_.dry_run) failed_ = !context_.update(key, now_, change);
+}
+
+void Recorder::count(std::string_view counter) {
+  if (!recording_.dry_run) context_.count(counter);
 }
 
 // An incident that was forgotten must not get alert text again.
@@ -183,22 +215,30 @@ void Recorder::add_event(const Episode& episode, const std::string& mark, Event 
 
 void Recorder::remember(char kind, const Episode& episode, const std::string& name,
                         std::string value) {
-  marks_.emplace_back(std::string{kind, '/'} + *episode.slots.begin() + '/' + name,
-                      std::move(value));
+  entries_.emplace_back(std::string{kind, '/'} + *episode.slots.begin() + '/' + name,
+                        std::move(value));
 }
 
-std::string Recorder::name_on_timeline(const Episode& episode, const FiringId& id) {
+std::string Recorder::text_of(const Episode& episode, const FiringId& id) {
+  return find_event(episode, EventType::kAlertFired, id.text());
+}
+
+std::string Recorder::first_title_of(const Episode& episode) {
+  return find_event(episode, EventType::kRenamed, "");
+}
+
+std::string Recorder::find_event(const Episode& episode, EventType type,
+                                 const std::string& subject) {
   const auto [history, is_new] = histories_.try_emplace(episode.incident);
   if (is_new) {
     const auto document = context_.copy_of(episode.incident.incident_key());
     auto read = document ? load_history(context_, episode.incident, *document) : document.error();
     if (read) history->second = *std::move(read);
   }
-  const std::string subject = id.text();
   for (const Activity& activity : history->second) {
+    if (!is_alert_source(activity.actor)) continue;
     for (const Event& event : activity.events) {
-      if (event.type != EventType::kAlertFired || event.subject != subject) continue;
-      return event.after.substr(0, event.after.find('\n'));
+      if (event.type == type && event.subject == subject) return event.after;
     }
   }
   return {};

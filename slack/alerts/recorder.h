@@ -10,18 +10,20 @@
 #include <vector>
 
 #include "slack/alerts/group.h"
-#include "slack/alerts/rules.h"
 #include "slack/incident/change/draft.h"
 
 namespace slack::alerts {
 
 // Per group. Deliveries are minutes late, not days.
 inline constexpr std::size_t kEpisodesKept = 5;
+// Per incident. After it is closed, any further alerts that still fire open another one.
+inline constexpr std::size_t kAlertMarksMax = 2000;
 
 // A firing with its text, in markup whose first line names it.
 struct Report {
   FiringId id;
   std::string text;
+  Demand demand{};
 };
 
 struct Ending {
@@ -30,31 +32,41 @@ struct Ending {
   std::string name{};  // Markup. If empty, it is taken from the timeline.
 };
 
-// What a new incident starts with.
-struct Opening {
-  std::string title;  // Markup.
-  const Severity* severity = nullptr;
-  Rule rule{};
+// Where and as whom a recorder writes. The references must outlive it.
+struct Recording {
+  FeatureContext& context;
+  const Settings& settings;
+  std::string actor;     // Names the source, such as "@alertmanager".
+  bool dry_run = false;  // Nothing is stored or counted.
 };
 
 class Recorder {
  public:
-  // The context and the settings must outlive the recorder.
-  Recorder(FeatureContext& context, const Settings& settings, std::string actor, Group group);
+  Recorder(Recording recording, Group group);
 
   [[nodiscard]] Group& group() { return group_; }
-  [[nodiscard]] crdt::WallTime now() const { return now_; }
 
-  // Returns the episode that begins at `start`, and declares its incident unless it exists. The
-  // result is a closed episode if that incident has been closed. Invalidates other episodes.
-  Episode& open(crdt::WallTime start, const Opening& opening);
-  // Puts the firings that the episode lacks on its timeline, until it has `listed_max`. Returns how
-  // many did not fit.
-  std::size_t list(Episode& episode, const std::vector<Report>& reports, std::size_t listed_max);
+  // Returns the episode that begins with `first`, and declares its incident unless it exists. The
+  // result is closed only if it covers all of `firings`. Invalidates other episodes.
+  Episode& open(const Report& first, const std::string& title,
+                const std::vector<FiringId>& firings);
+  // Puts the firings that the episode lacks on its timeline, until it has `listed_max`, and then
+  // only those that are more severe than all before. Returns the others.
+  std::vector<FiringId> list(Episode& episode, const std::vector<Report>& reports,
+                             std::size_t listed_max);
+  // Adds marks to the incident, which closing it will set.
+  void mark(Episode& episode, const std::vector<FiringId>& firings);
+  // Raises an open incident to the demanded severity. Runs the rule if the alert is more severe
+  // than those that the episode lists.
+  void escalate(const Episode& episode, const Demand& demand);
   // Records an event about unlisted alerts, unless the episode has one of this `name`.
   void note_once(Episode& episode, const std::string& name, EventType type, std::string text);
   // Notes the end of each listed firing that it implies. Returns whether ending.id is listed.
   bool end(const Ending& ending);
+
+  // These read the timeline. They return "" if the event is not on this peer.
+  [[nodiscard]] std::string text_of(const Episode& episode, const FiringId& id);
+  [[nodiscard]] std::string first_title_of(const Episode& episode);
 
   // The incident that was opened, and the last one that was changed.
   [[nodiscard]] const std::optional<ChannelId>& opened() const { return opened_; }
@@ -64,19 +76,23 @@ class Recorder {
   [[nodiscard]] bool finish();
 
  private:
-  void declare(const ChannelId& id, const Opening& opening);
+  Episode& add_episode(Episode episode, const ChannelId& slot, crdt::WallTime start);
+  // Returns the demand without a severity or playbook that does not exist.
+  [[nodiscard]] Demand feasible(Demand demand);
   void write(const ChannelId& id, const crdt::RequestId& request,
              const std::function<void(Draft&)>& change);
+  void update(const std::string& key, const std::function<void(crdt::Edit&)>& change);
+  void count(std::string_view counter);
   void add_event(const Episode& episode, const std::string& mark, Event event);
   void remember(char kind, const Episode& episode, const std::string& name, std::string value = {});
-  [[nodiscard]] std::string name_on_timeline(const Episode& episode, const FiringId& id);
+  [[nodiscard]] std::string find_event(const Episode& episode, EventType type,
+                                       const std::string& subject);
 
+  Recording recording_;
   FeatureContext& context_;
-  const Settings& settings_;
-  std::string actor_;
   Group group_;
   crdt::WallTime now_;  // In whole seconds, like the times of the changes that people make.
-  std::vector<std::pair<std::string, std::string>> marks_;  // Paths and values to store.
+  std::vector<std::pair<std::string, std::string>> entries_;  // Paths and values to store.
   std::map<ChannelId, History> histories_;
   std::optional<ChannelId> opened_;
   std::optional<ChannelId> changed_;

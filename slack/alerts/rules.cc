@@ -6,7 +6,6 @@
 #include "slack/inbound/read_id.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/grammar/command.h"
-#include "slack/incident/hooks.h"
 #include "slack/json/json_reader.h"
 #include "slack/json/value_reader.h"
 #include "slack/text/ascii.h"
@@ -31,21 +30,6 @@ constexpr std::pair<std::string_view, std::size_t> kSeverityWords[] = {
     {"medium", 2},   {"minor", 2}, {"p3", 2},        {"moderate", 2}, {"info", 3},
     {"low", 3},      {"none", 3},  {"notice", 3},    {"ticket", 3},   {"p4", 3},
     {"p5", 3}};
-
-bool matches_pattern(std::string_view pattern, std::string_view value) {
-  std::size_t star = pattern.find('*');
-  if (star == std::string_view::npos) return pattern == value;
-  if (!value.starts_with(pattern.substr(0, star))) return false;
-  value.remove_prefix(star);
-  pattern.remove_prefix(star + 1);
-  while ((star = pattern.find('*')) != std::string_view::npos) {
-    const std::size_t at = value.find(pattern.substr(0, star));
-    if (at == std::string_view::npos) return false;
-    value.remove_prefix(at + star);
-    pattern.remove_prefix(star + 1);
-  }
-  return value.ends_with(pattern);
-}
 
 bool matches_rule(const Rule& rule, const Labels& labels) {
   return std::ranges::all_of(rule.match, [&](const auto& condition) {
@@ -113,27 +97,34 @@ Rule read_rule(const ValueReader& item) {
   return rule;
 }
 
-// An alert opens its incident even if the rule's severity or playbook does not exist.
-void review_rules(const ApplyPreview& preview, std::vector<std::string>& warnings) {
-  const auto settings = parse_settings(preview.value(kSettingsKey));
-  const auto rules = parse_rules(preview.value(kRulesKey));
-  for (std::size_t i = 0; settings && rules && i < rules->rules.size(); ++i) {
-    const Rule& rule = rules->rules[i];
-    const std::string path = "$.alerts.rules[" + std::to_string(i) + ']';
-    warn_unless_severity(*settings, path + ".severity", rule.severity, warnings);
-    const std::string key = std::string(kPlaybookKeyPrefix) + rule.playbook;
-    if (rule.playbook.empty() || preview.value(key) != "null") continue;
-    warnings.push_back(path + ".playbook: there is no playbook \"" + rule.playbook + '"');
+}  // namespace
+
+bool matches_pattern(std::string_view pattern, std::string_view value) {
+  std::size_t star = pattern.find('*');
+  if (star == std::string_view::npos) return pattern == value;
+  if (!value.starts_with(pattern.substr(0, star))) return false;
+  value.remove_prefix(star);
+  pattern.remove_prefix(star + 1);
+  while ((star = pattern.find('*')) != std::string_view::npos) {
+    const std::size_t at = value.find(pattern.substr(0, star));
+    if (at == std::string_view::npos) return false;
+    value.remove_prefix(at + star);
+    pattern.remove_prefix(star + 1);
   }
+  return value.ends_with(pattern);
 }
 
-}  // namespace
+std::optional<std::size_t> Rules::position_for(const Labels& labels) const {
+  const auto found =
+      std::ranges::find_if(rules, [&](const Rule& rule) { return matches_rule(rule, labels); });
+  if (found == rules.end()) return std::nullopt;
+  return static_cast<std::size_t>(found - rules.begin());
+}
 
 const Rule& Rules::rule_for(const Labels& labels) const {
   static const Rule kDefault;
-  const auto found =
-      std::ranges::find_if(rules, [&](const Rule& rule) { return matches_rule(rule, labels); });
-  return found == rules.end() ? kDefault : *found;
+  const auto position = position_for(labels);
+  return position ? rules[*position] : kDefault;
 }
 
 crdt::Result<Rules> parse_rules(std::string_view json) {
@@ -157,13 +148,6 @@ crdt::Result<Rules> parse_rules(std::string_view json) {
   }
   if (error) return *error;
   return rules;
-}
-
-SharedKey rules_key() {
-  const auto validate = [](std::string_view, std::string_view json) {
-    return error_of(parse_rules(json));
-  };
-  return {.key = kRulesKey, .validate = validate, .section = "alerts", .review = review_rules};
 }
 
 const Severity* severity_for(const Settings& settings, const Rule& rule, const Labels& labels) {

@@ -3,19 +3,22 @@
 
 #include <chrono>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "slack/alerts/payload.h"
 #include "slack/alerts/scope.h"
-#include "slack/hooks/hooks.h"
 #include "slack/incident/model/channel_key.h"
 #include "slack/incident/settings/settings.h"
 
 namespace slack::alerts {
 
 inline constexpr std::string_view kRulesKey = "incident/alerts";
+
+// Whether `value` matches `pattern`, in which "*" stands for any text.
+[[nodiscard]] bool matches_pattern(std::string_view pattern, std::string_view value);
 
 struct Rule {
   // By label: patterns in lower case, one of which must match. "*" stands for any text.
@@ -39,13 +42,15 @@ struct Rules {
   std::vector<Rule> rules;
   StormLimit storm;
 
+  // Returns the index of the first rule that matches.
+  [[nodiscard]] std::optional<std::size_t> position_for(const Labels& labels) const;
   // Returns the first rule that matches, or the default rule.
   [[nodiscard]] const Rule& rule_for(const Labels& labels) const;
 };
 
-// An error starts with the JSON path of the invalid value.
+// Accepts all rules that any release has stored. hooks.h checks new ones more strictly. An error
+// starts with the JSON path of the invalid value.
 [[nodiscard]] crdt::Result<Rules> parse_rules(std::string_view json);
-[[nodiscard]] SharedKey rules_key();
 
 // Returns the rule's severity, or else the one for the alert's "severity" label, or nullptr.
 [[nodiscard]] const Severity* severity_for(const Settings& settings, const Rule& rule,

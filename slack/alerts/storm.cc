@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/alerts/demands.h"
 #include "slack/alerts/episodes.h"
 #include "slack/incident/view/phrases.h"
 
@@ -16,38 +17,38 @@ bool is_within_period(const crdt::Document::Group& opening, const StormLimit& li
   return std::chrono::abs(now - time_of(opening.front().rank)) < limit.period;
 }
 
-Episode& summary_episode(Recorder& summary, const StormLimit& limit, const FiringId& entry,
-                         const Opening& capped) {
-  if (Episode* open = summary.group().open_episode()) return *open;
-  for (Episode& episode : summary.group().episodes) {
-    if (covers(episode, entry, false)) return episode;
-  }
+// Two groups can have an alert with the same fingerprint and start.
+FiringId id_in_summary(const FiringId& entry, const FiringId& id) {
+  return {id.start, id.fingerprint ^ entry.fingerprint};
+}
+
+std::string summary_title(const StormLimit& limit) {
   const auto minutes = static_cast<std::size_t>(limit.period.count());
-  Opening opening{"Alert storm: more than " + count_of(limit.incidents, "incident") + " in " +
-                      count_of(minutes, "minute"),
-                  capped.severity};
-  opening.rule.workspace = capped.rule.workspace;
-  return summary.open(entry.start, opening);
+  return "Alert storm: more than " + count_of(limit.incidents, "incident") + " in " +
+         count_of(minutes, "minute");
 }
 
 }  // namespace
 
-bool is_storm(FeatureContext& context, const StormLimit& limit) {
+bool is_storm(const Recording& recording, const StormLimit& limit, std::string_view severity) {
+  FeatureContext& context = recording.context;
   const auto document = context.copy_of(std::string(kOpenedKey));
   if (!document) return false;
   const auto count = std::ranges::count_if(document->groups(), [&](const auto& opening) {
-    return is_within_period(opening.second, limit, context.slack_time());
+    return is_within_period(opening.second, limit, context.slack_time()) &&
+           !is_more_severe(recording.settings, severity, opening.second.front().value);
   });
   return static_cast<std::size_t>(count) >= limit.incidents;
 }
 
-bool count_opening(FeatureContext& context, const StormLimit& limit, const ChannelId& incident) {
+bool count_opening(FeatureContext& context, const StormLimit& limit, const ChannelId& incident,
+                   const std::string& severity) {
   const crdt::WallTime now = context.slack_time();
   return context.update(std::string(kOpenedKey), now, [&](crdt::Edit& edit) {
     for (const auto& [path, leaves] : edit.document().groups()) {
       if (!is_within_period(leaves, limit, now)) edit.remove(path);
     }
-    edit.write(incident.name(), "");
+    edit.write(incident.name(), severity);
   });
 }
 
@@ -57,19 +58,34 @@ FiringId summary_entry(const std::string& group, crdt::WallTime start) {
   return {start, crdt::request_id_of({group}).high};
 }
 
-std::optional<ChannelId> summary_listing(const Group& summary, const FiringId& entry) {
+std::optional<ChannelId> summary_that_showed(const Group& summary, const std::string& group,
+                                             const FiringId& id) {
+  const FiringId entry = summary_entry(group, id.start);
   for (const Episode& episode : summary.episodes) {
-    for (const auto& [id, firing] : episode.firings) {
-      if (id.fingerprint == entry.fingerprint && id.start >= entry.start) return episode.incident;
+    if (!episode.closed_at) continue;
+    const auto mark = episode.marks.find(id_in_summary(entry, id).text());
+    if (mark != episode.marks.end() && mark->second) return episode.incident;
+    // Without marks, an entry stands for all alerts of its group that had begun.
+    const bool marked = has_seen_marks(episode);
+    for (const auto& [listed, firing] : episode.firings) {
+      if ((marked && firing.demand) || listed.fingerprint != entry.fingerprint) continue;
+      if (listed.start >= id.start && was_seen(episode, listed)) return episode.incident;
     }
   }
   return std::nullopt;
 }
 
 ChannelId add_to_summary(Recorder& summary, const StormLimit& limit, const Report& entry,
-                         const Opening& capped) {
-  Episode& episode = summary_episode(summary, limit, entry.id, capped);
-  if (summary.list(episode, {entry}, kSummaryGroupsMax) > 0) {
+                         const std::vector<FiringId>& firings) {
+  std::vector<FiringId> marks;
+  marks.reserve(firings.size());
+  for (const FiringId& id : firings) marks.push_back(id_in_summary(entry.id, id));
+  Episode* open = summary.group().open_episode();
+  Episode& episode = open != nullptr ? *open : summary.open(entry, summary_title(limit), marks);
+  summary.escalate(episode, entry.demand);
+  if (summary.list(episode, {entry}, kSummaryGroupsMax).empty()) {
+    summary.mark(episode, marks);
+  } else {
     summary.note_once(episode, "full", EventType::kAlertsCapped,
                       "more alert groups than the " + std::to_string(kSummaryGroupsMax) +
                           " that this timeline lists");

@@ -16,6 +16,7 @@ namespace {
 // Together, these keep an alert within one paragraph of a Slack message.
 constexpr std::size_t kAlertNameCharsMax = 120;
 constexpr std::size_t kAnnotationCharsMax = 400;
+constexpr std::size_t kDetailCharsMax = 200;
 constexpr std::size_t kLabelListCharsMax = 500;
 constexpr std::size_t kAlertUrlBytesMax = 2000;  // A Prometheus link includes the whole query.
 
@@ -31,6 +32,14 @@ std::string inert_line(std::string_view plain, std::size_t chars_max) {
 std::string_view summary_of(const Alert& alert) {
   const std::string_view summary = label_value(alert.annotations, "summary");
   return summary.empty() ? label_value(alert.annotations, "message") : summary;
+}
+
+// Grafana names all alerts about a failed query alike, and puts the rule's name in another label.
+std::string full_name_of(const Alert& alert) {
+  std::string name(label_value(alert.labels, "alertname"));
+  const std::string_view rule = label_value(alert.labels, "rulename");
+  if (rule.empty() || rule == name) return name;
+  return name.append(name.empty() ? "" : " in ").append(rule);
 }
 
 // Returns "" unless `read` returns the same for all alerts.
@@ -61,15 +70,14 @@ std::string link_markup(const AlertLink& link) {
 }  // namespace
 
 std::string group_title(const Labels& group_labels, AlertList alerts) {
-  const auto name_of_rule = [](const Alert& alert) {
-    return label_value(alert.labels, "alertname");
-  };
-  std::string title(name_of_rule(*alerts.front()));
-  if (title.empty()) title = "Alert";
-  if (alerts.size() > 1 && shared_by(alerts, name_of_rule).empty()) title += " and others";
+  const std::string first = full_name_of(*alerts.front());
+  const auto is_other = [&](const Alert* alert) { return full_name_of(*alert) != first; };
+  std::string title = first.empty() ? "Alert" : first;
+  if (std::ranges::any_of(alerts, is_other)) title += " and others";
   std::string scope;
   for (const auto& [name, value] : group_labels) {
-    if (name != "alertname" && name != "severity") append_part(scope, ", ", value);
+    const bool in_title = name == "alertname" || name == "rulename";
+    if (!in_title && name != "severity") append_part(scope, ", ", value);
   }
   if (!scope.empty()) title += " (" + scope + ')';
   append_part(title, ": ", shared_by(alerts, summary_of));
@@ -77,7 +85,7 @@ std::string group_title(const Labels& group_labels, AlertList alerts) {
 }
 
 std::string alert_name(const Alert& alert) {
-  std::string name(label_value(alert.labels, "alertname"));
+  std::string name = full_name_of(alert);
   if (name.empty()) name = "Unnamed alert";
   for (const std::string_view label : kTargetLabels) {
     const std::string_view target = label_value(alert.labels, label);
@@ -87,13 +95,19 @@ std::string alert_name(const Alert& alert) {
   return inert_line(name, kAlertNameCharsMax);
 }
 
-std::string alert_text(const Alert& alert) {
+std::string alert_text(const Alert& alert, std::string_view token) {
   std::string text = alert_name(alert);
   const std::string_view description = label_value(alert.annotations, "description");
   append_part(text, "\n", inert_line(summary_of(alert), kAnnotationCharsMax));
   if (description != summary_of(alert)) {
     append_part(text, "\n", inert_line(description, kAnnotationCharsMax));
   }
+  const auto add_labeled = [&](std::string_view label, std::string_view plain) {
+    if (plain.empty()) return;
+    append_part(text, "\n", std::string(label) + inert_line(plain, kDetailCharsMax));
+  };
+  add_labeled("error: ", label_value(alert.annotations, "error"));
+  add_labeled("values: ", alert.values);
   append_part(text, "\n", "since " + utc_text(alert.id.start) + " UTC");
   std::string labels;
   for (const auto& [name, value] : alert.labels) {
@@ -101,6 +115,7 @@ std::string alert_text(const Alert& alert) {
   }
   append_part(text, "\n", inert_line(labels, kLabelListCharsMax));
   for (const AlertLink& link : alert.links) append_part(text, "\n", link_markup(link));
+  if (token != "operator") add_labeled("sent by ", token);
   return text;
 }
 

@@ -16,8 +16,8 @@ using AlertList = std::span<const Alert* const>;
 
 // One line: "HighErrorRate on web-1:8080".
 [[nodiscard]] std::string alert_name(const Alert& alert);
-// The name, then one line each for the summary, the description, the start, the labels and the
-// links.
-[[nodiscard]] std::string alert_text(const Alert& alert);
+// The name, then one line each for the summary, the description, the error, the values, the start,
+// the labels, the links and the name of the sender's `token`.
+[[nodiscard]] std::string alert_text(const Alert& alert, std::string_view token = {});
 
 }  // namespace slack::alerts

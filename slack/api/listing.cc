@@ -44,7 +44,7 @@ ApiResult<Listing> Listing::parse(const ApiRequest& call) {
 bool Listing::matches(const IncidentSummary& summary) const {
   return (!state_ || summary.state == *state_) && (!severity_ || summary.severity == *severity_) &&
          (!phase_ || summary.phase == *phase_) && (!lead_ || summary.lead == *lead_) &&
-         (!participant_ || summary.has_participant(*participant_)) &&
+         (!participant_ || has_name(summary.participants, *participant_)) &&
          (!since_ || summary.started >= *since_) && (!until_ || summary.started < *until_);
 }
 

@@ -4,7 +4,6 @@
 #include "slack/api/render.h"
 #include "slack/inbound/signature.h"
 #include "slack/incident/change/apply.h"
-#include "slack/incident/settings/store.h"
 #include "slack/incident/view/change_reply.h"
 
 namespace slack::api {
@@ -61,18 +60,11 @@ std::optional<RouteResponse> ApiTransaction::run(const LoadedIncident& incident,
   const Caller& caller = call_.request.caller;
   Settings settings = call_.settings;
   if (caller.role == Role::kOperator) settings.declare = settings.resolve = Permission();
-  const ClusterView cluster = context.cluster();
-  const Situation situation{.id = id_,
-                            .now = context.now().wall,
-                            .letter = cluster.letter,
-                            .split = cluster.partitioned(),
-                            .settings = settings,
-                            .user_name = caller.name,
-                            .playbooks = [&] { return read_playbooks(context); },
-                            .history =
-                                [&](crdt::WallTime since) {
-                                  return load_history(context, id_, incident.document, since);
-                                }};
+  Situation situation = situation_of(context, id_, settings);
+  situation.user_name = caller.name;
+  situation.history = [&](crdt::WallTime since) {
+    return load_history(context, id_, incident.document, since);
+  };
   // The request comes after all that this peer holds, even if another peer's clock is ahead.
   const crdt::WallTime latest = time_of(crdt::last_handled(incident.document));
   if (latest < time_ + 2 * kSignatureAgeMax) time_ = std::max(time_, latest);
@@ -81,6 +73,11 @@ std::optional<RouteResponse> ApiTransaction::run(const LoadedIncident& incident,
   if (!edit) return error_response(503, edit.error().message);
   Draft draft(*edit, situation);
   if (auto response = write(draft)) return response;
+  // Otherwise the change would suggest that the user is in the channel.
+  if (!caller.user.empty() && incident.document.winner(visitor_path(actor)) == nullptr &&
+      !members_of(incident.document, incident.notices).contains(actor)) {
+    edit->write(visitor_path(actor), "");
+  }
   return check_and_commit(draft);
 }
 

@@ -28,13 +28,14 @@ class IncidentFeature final : public Feature {
                       {kTimelineShortcut, "Add to timeline", "Put this message on the timeline"},
                       {kDeclareShortcut, "Declare an incident", "Open an incident in a new channel",
                        false}},
-        .events = {"app_home_opened", "app_mention", "channel_archive", "channel_id_changed",
-                   "channel_unarchive", "group_archive", "group_unarchive", "member_left_channel",
-                   "member_joined_channel", "message.channels", "message.groups", "pin_added",
-                   "pin_removed", "reaction_added", "reaction_removed"},
+        .events = {"app_home_opened", "app_mention", "channel_archive", "channel_deleted",
+                   "channel_id_changed", "channel_unarchive", "group_archive", "group_deleted",
+                   "group_unarchive", "member_left_channel", "member_joined_channel",
+                   "message.channels", "message.groups", "message.im", "pin_added", "pin_removed",
+                   "reaction_added", "reaction_removed"},
         .bot_scopes = {"app_mentions:read", "channels:history", "channels:read", "chat:write",
-                       "commands", "files:write", "groups:history", "groups:read", "im:write",
-                       "pins:read", "reactions:read", "users:read"},
+                       "commands", "files:write", "groups:history", "groups:read", "im:history",
+                       "im:write", "pins:read", "reactions:read", "users:read"},
         .hooks = incident_hooks()};
   }
 

@@ -25,6 +25,7 @@ class Context : public FeatureContext {
   const AppSettings& settings() const override { return settings_; }
   const Vault& vault() const override { return vault_; }
   const crdt::Now& now() const override { return clock; }
+  crdt::WallTime cluster_time() const override { return clock.wall; }
   crdt::WallTime slack_time() const override { return clock.wall; }
   std::optional<std::chrono::seconds> utc_offset(const std::string&,
                                                  crdt::WallTime) const override {
@@ -58,6 +59,7 @@ class Context : public FeatureContext {
   bool owns(std::string_view) const override { return position.working && position.index == 0; }
   OwnerRank owner_rank(std::string_view) const override { return position; }
   bool all_peers_support(std::uint16_t) const override { return true; }
+  bool has_older_peer(std::uint16_t) const override { return false; }
   std::uint64_t log_head() const override { return 0; }
   bool all_peers_hold(std::uint64_t) override { return true; }
   ClusterView cluster() const override { return view; }

@@ -18,6 +18,7 @@ const MethodInfo* find_method(std::string_view name) {
       {"conversations.info", kTier3, "channels:read", false},
       {"conversations.invite", kTier3, "channels:manage"},
       {"conversations.join", kTier3, "channels:join"},
+      {"conversations.members", kTier4, "channels:read", false},
       {"conversations.open", kTier3, "im:write"},
       {"conversations.replies", kTier3, "channels:history", false},
       {"files.completeUploadExternal", kTier4, "files:write"},

@@ -97,6 +97,9 @@ json OAuth::issue(crdt::WallTime now, const std::string& user, const ScopeSet& s
 
 json OAuth::access(crdt::WallTime now, const json& arguments) {
   if (string_at(arguments, "client_id") != setup_.client_id) return refusal("invalid_client_id");
+  // The reference does not promise that the secret is checked before the code.
+  const std::string code = string_at(arguments, "code");
+  if (!code.empty() && !codes_.contains(code)) return refusal("invalid_code");
   if (string_at(arguments, "client_secret") != setup_.client_secret) {
     return refusal("bad_client_secret");
   }

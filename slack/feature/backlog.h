@@ -1,6 +1,7 @@
 // A feature's unfinished work, as shown to operators.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <map>
 #include <set>
@@ -8,11 +9,19 @@
 
 namespace slack {
 
+// The incidents whose channel Slack has not created yet.
+struct WaitingChannels {
+  std::size_t count = 0;
+  std::chrono::seconds longest_wait{0};
+  std::string error{};  // The last failure of one of them, if this peer knows of one.
+};
+
 struct Backlog {
   std::size_t waiting = 0;
   // Slack's error code, by "<installation>" or "<installation>/<channel>".
   std::map<std::string, std::string> refused;
   std::set<std::string> missing_scopes;
+  WaitingChannels channels{};
 };
 
 }  // namespace slack

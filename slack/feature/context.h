@@ -73,7 +73,9 @@ class FeatureContext {
 
   // This peer's clocks. Use `steady` for deadlines.
   [[nodiscard]] virtual const crdt::Now& now() const = 0;
-  // The time according to recent Slack requests, or this peer's wall clock if there were none.
+  // This peer's wall clock, or the time of the majority of the peers if that differs from it.
+  [[nodiscard]] virtual crdt::WallTime cluster_time() const = 0;
+  // The time according to recent Slack requests, or cluster_time() if there were none.
   [[nodiscard]] virtual crdt::WallTime slack_time() const = 0;
   // The offset of an IANA time zone at `time`. Returns nothing if this peer does not know the zone.
   [[nodiscard]] virtual std::optional<std::chrono::seconds> utc_offset(
@@ -140,6 +142,9 @@ class FeatureContext {
   [[nodiscard]] virtual OwnerRank owner_rank(std::string_view key) const = 0;
   // Whether every other peer is known to run at least this version of the feature.
   [[nodiscard]] virtual bool all_peers_support(std::uint16_t version) const = 0;
+  // Whether some peer is known to run an older version. Unlike the above, it ignores the peers that
+  // have not been heard from.
+  [[nodiscard]] virtual bool has_older_peer(std::uint16_t version) const = 0;
   // The newest row of this peer's log, and whether every member has stored all changes up to a row.
   [[nodiscard]] virtual std::uint64_t log_head() const = 0;
   [[nodiscard]] virtual bool all_peers_hold(std::uint64_t row) = 0;

@@ -1,5 +1,6 @@
 #include "slack/feature/field_write.h"
 
+#include <algorithm>
 #include <chrono>
 
 #include "crdt/base/planted.h"
@@ -11,6 +12,8 @@ namespace {
 // A peer whose clock is slow still takes a request that is kSignatureAgeMax ahead of it, or a retry
 // that comes that much later; a change asked for between the two is as far ahead as both together.
 constexpr std::chrono::seconds kRankAheadMax = 2 * kSignatureAgeMax;
+// Slack delivers a request within three seconds, and its timestamp drops up to one.
+constexpr std::chrono::seconds kPromptWithin{5};
 
 }  // namespace
 
@@ -18,11 +21,18 @@ std::chrono::seconds second_of(crdt::Rank rank) {
   return std::chrono::floor<std::chrono::seconds>(std::chrono::microseconds(rank.micros));
 }
 
-bool asked_later(const crdt::Leaf& leaf, const crdt::Edit& edit, crdt::WallTime now) {
+bool asked_later(const crdt::Leaf& leaf, const crdt::Edit& edit, const Clocks& now) {
   if (crdt::planted(crdt::Bug::kLateRequestWins)) return false;
-  const auto latest = std::chrono::floor<std::chrono::seconds>(now.time_since_epoch());
-  if (second_of(leaf.rank) > latest + kRankAheadMax) return false;
-  return second_of(leaf.rank) > second_of(edit.time());
+  const auto second = [](crdt::WallTime time) {
+    return std::chrono::floor<std::chrono::seconds>(time.time_since_epoch());
+  };
+  const std::chrono::seconds asked = second_of(edit.time());
+  const std::chrono::seconds cluster = second(now.cluster_time);
+  const std::chrono::seconds present = std::max({asked, cluster, second(now.slack_time)});
+  // If the request agrees with both estimates, it confirms them. Otherwise either may be slow.
+  const bool prompt = present - std::min(asked, cluster) <= kPromptWithin;
+  const std::chrono::seconds latest = prompt ? present + kPromptWithin : cluster + kRankAheadMax;
+  return second_of(leaf.rank) > asked && second_of(leaf.rank) <= latest;
 }
 
 }  // namespace slack

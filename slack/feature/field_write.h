@@ -15,9 +15,14 @@ namespace slack {
 // The first whole second of `rank`'s time.
 [[nodiscard]] std::chrono::seconds second_of(crdt::Rank rank);
 
-// Whether `leaf` was asked for later than the Edit's request. A rank so far ahead of `now` that no
-// clock which takes requests explains it is broken, and must not lock the field for good: it does
-// not count as later.
-[[nodiscard]] bool asked_later(const crdt::Leaf& leaf, const crdt::Edit& edit, crdt::WallTime now);
+// A peer's two estimates of the present. See the methods of FeatureContext with these names.
+struct Clocks {
+  crdt::WallTime cluster_time;
+  crdt::WallTime slack_time = cluster_time;
+};
+
+// Whether `leaf` was requested later than the edit's request. A timestamp from the future comes
+// from a wrong clock, and does not count as later: the request's sender may have seen that value.
+[[nodiscard]] bool asked_later(const crdt::Leaf& leaf, const crdt::Edit& edit, const Clocks& now);
 
 }  // namespace slack

@@ -19,6 +19,8 @@ inline constexpr std::string_view kInstallPath = "/slack/install";
 inline constexpr std::string_view kOAuthCallbackPath = "/slack/oauth/callback";
 
 inline constexpr std::string_view kApiPrefix = "/api/v1/";
+// Peers report every request below this path that they refuse.
+inline constexpr std::string_view kAlertDeliveryPrefix = "/api/v1/alerts";
 
 // If the path matches, returns the parts that the pattern leaves open. They are not decoded.
 //

@@ -1,5 +1,7 @@
 #include "slack/hooks/hooks.h"
 
+#include <algorithm>
+
 namespace slack {
 
 void Hooks::add(const Hooks& other) {
@@ -11,6 +13,10 @@ void Hooks::add(const Hooks& other) {
   append(purge_rules, other.purge_rules);
   append(health_checks, other.health_checks);
   requests_max += other.requests_max;
+}
+
+bool Hooks::reads(std::string_view key) const {
+  return std::ranges::any_of(shared_keys, [&](const SharedKey& one) { return one.covers(key); });
 }
 
 crdt::Result<void> Hooks::validate(std::string_view key, std::string_view json) const {

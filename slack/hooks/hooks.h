@@ -115,6 +115,8 @@ struct Hooks {
   std::size_t requests_max = 0;  // Concurrent HTTP requests to other servers than Slack.
 
   void add(const Hooks& other);
+  // Whether a feature lists the shared key.
+  [[nodiscard]] bool reads(std::string_view key) const;
   // Checks the value of a shared key. Accepts any value for a key that no feature lists.
   [[nodiscard]] crdt::Result<void> validate(std::string_view key, std::string_view json) const;
   // Returns nullptr if no rule covers the document.

@@ -64,6 +64,12 @@ crdt::Result<Work> IncidentFold::open(FeatureContext& context) {
   }
   totals_.resize(catalog_->models.size());
   facts_.emplace(document_, id_, [this](const Fact& fact) { add(fact); });
+  const auto notices = context.copy_of(id_.notice_key());
+  if (!notices) return notices.error();
+  access_.privacy = privacy_of(document_, facts_->incident(), *notices);
+  if (access_.privacy != Privacy::kPublic) {
+    access_.audience = join_names(audience_of(document_, facts_->incident(), *notices));
+  }
   // The built-in model needs no events from a channel without an incident.
   const bool unused = catalog_->models.size() == 1 && !facts_->incident().declared;
   for (Reader& reader : readers_) reader.done = unused;
@@ -127,7 +133,7 @@ bool IncidentFold::store(const crdt::LocalRows& rows, const ReplayState& state) 
     if (!merged && model.built_in()) share = stats_.finish(*facts_, catalog_->statuses);
     if (!totals_[i].groups().empty()) share = crdt::encode_monoid(totals_[i]);
     const crdt::Bytes key = share_rows(build->second.generation) + id_.name();
-    share.empty() ? rows.erase(key) : rows.put(key, std::move(share));
+    share.empty() ? rows.erase(key) : rows.put(key, pack(access_) + share);
   }
   rows.erase(row_of(kQueueRows, id_.name()));
 

@@ -56,6 +56,7 @@ class IncidentFold {
   CatalogPtr catalog_;
   ChannelId id_;
   crdt::Document document_;
+  ShareAccess access_;
   ChannelId counted_in_;
   std::vector<Reader> readers_;  // This incident and those merged into it. Empty if it is merged.
   // Those that are listed as merged into this one but counted in another, and that other one.

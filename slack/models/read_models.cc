@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/feature/packed.h"
 #include "slack/work/key_scan.h"
 #include "slack/work/schedule.h"
 
@@ -18,6 +19,15 @@ constexpr std::chrono::seconds kFirstSliceAfter{2};
 constexpr std::chrono::milliseconds kRoundEveryMin = std::chrono::seconds(30);
 constexpr std::chrono::milliseconds kRoundEveryMax = std::chrono::minutes(10);
 constexpr std::chrono::milliseconds kPausePerWork{1};
+
+// Returns false if the row is invalid.
+bool add_share(const Query& query, crdt::BytesView row) {
+  crdt::ByteReader in(row);
+  ShareAccess access;
+  unpack_from(in, access);
+  if (in.bad()) return false;
+  return (query.admits && !query.admits(access)) || query.add(row.substr(row.size() - in.left()));
+}
 
 }  // namespace
 
@@ -80,7 +90,7 @@ std::optional<Work> ReadModels::step_query() {
   context_->local_rows().scan(installation.empty() ? build : build + installation + '/',
                               crdt::Bytes(ready->read),
                               [&](crdt::BytesView key, const crdt::Result<crdt::BytesView>& share) {
-                                if (!share || !ready->query.add(*share))
+                                if (!share || !add_share(ready->query, *share))
                                   corrupt.emplace_back(key.substr(build.size()));
                                 ready->read = key;
                                 work += 1 + (share ? static_cast<Work>(share->size() / 64) : 0);
@@ -122,6 +132,10 @@ void ReadModels::ask_stats(const StatsRequest& request, std::function<void(Stats
   query.installation = request.installation;
   query.with_default = request.with_default;
   query.patience = request.patience;
+  query.admits = [request](const ShareAccess& access) {
+    return access.privacy == Privacy::kPublic || has_name(access.audience, request.user) ||
+           (request.with_unknown && access.privacy == Privacy::kUnknown);
+  };
   if (catalog()) std::ignore = ask(std::move(query));
 }
 

@@ -17,6 +17,8 @@ constexpr std::size_t kRowsPerStep = 256;
 // Returns the name of the incident that a document or timeline record belongs to, or "".
 std::string_view incident_named_by(std::string_view key) {
   if (key.starts_with(kTimelineKind)) key = timeline_document(key);
+  // That document says who may see the incident.
+  if (key.starts_with(kNoticeKeyPrefix)) return key.substr(kNoticeKeyPrefix.size());
   return key.starts_with(kChannelKeyPrefix) ? key.substr(kChannelKeyPrefix.size()) : "";
 }
 

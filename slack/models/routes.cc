@@ -70,7 +70,8 @@ Query totals_query(const DeclaredModel& declared, OnTable on_table) {
 }
 
 void show_model(FeatureContext& context, ReadModels& models, const DeclaredModel& model,
-                const slack::Form& query, const Respond& respond) {
+                const RouteRequest& request, const Respond& respond) {
+  const slack::Form& query = request.query;
   const auto days = crdt::number_in<std::uint16_t>(query.at("days"));
   if (query.has("days") && (!model.built_in() || days.value_or(0) == 0)) {
     return respond(error_response(400, "days is a number from 1 to 65535, for the model stats"));
@@ -83,8 +84,11 @@ void show_model(FeatureContext& context, ReadModels& models, const DeclaredModel
     on_table(to_table(result.stats), result.freshness);
   };
   const auto since = days ? unix_seconds(context.slack_time() - std::chrono::days(*days)) : 0;
-  const auto asked =
-      models.ask(model.built_in() ? stats_query(since, on_stats) : totals_query(model, on_table));
+  Query question = model.built_in() ? stats_query(since, on_stats) : totals_query(model, on_table);
+  if (request.caller.role != Role::kOperator) {
+    question.admits = [](const ShareAccess& access) { return access.privacy == Privacy::kPublic; };
+  }
+  const auto asked = models.ask(std::move(question));
   if (!asked) respond(error_response(503, asked.error().message));
 }
 
@@ -147,7 +151,7 @@ void serve_model_route(FeatureContext& context, ReadModels& models, const RouteR
   }
   if (request.route.path == kReplayPath)
     return respond(replay_model(context, models, *model, request.audit));
-  show_model(context, models, *model, request.query, respond);
+  show_model(context, models, *model, request, respond);
 }
 
 }  // namespace slack::models

@@ -1,7 +1,7 @@
 // What a peer stores locally about its read models. docs/design/features.md explains the rules.
 //
 //   s                          the ReplayState
-//   p <generation> <incident>  one incident's share of one model's result
+//   p <generation> <incident>  who may see one incident, then its share of one model's result
 //   i <incident>               a FoldMark
 //   q <incident>               present while the incident waits to be folded again
 #pragma once
@@ -15,6 +15,7 @@
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/instant.h"
+#include "slack/incident/model/audience.h"
 
 namespace slack::models {
 
@@ -30,6 +31,14 @@ inline constexpr std::string_view kQueueRows = "q";
 [[nodiscard]] inline crdt::Bytes share_rows(std::uint64_t generation) {
   return row_of(kShareRows, crdt::big_endian(generation));
 }
+
+// Precedes each share.
+struct ShareAccess {
+  incident::Privacy privacy = incident::Privacy::kUnknown;
+  std::string audience{};  // See join_names(). Empty for a public incident.
+
+  static auto fields(auto& self) { return std::tie(self.privacy, self.audience); }
+};
 
 // What the last fold of a document depended on, besides the document and its records.
 struct FoldMark {

@@ -9,9 +9,9 @@ namespace slack::kit {
 
 using nlohmann::json;
 
-json text(std::string_view plain) {
+json text(std::string_view plain, std::size_t chars_max) {
   std::string escaped;
-  append_escaped_cut(escaped, plain, kSectionCharsMax);
+  append_escaped_cut(escaped, plain, chars_max);
   return {{"type", "plain_text"}, {"text", escaped}, {"emoji", true}};
 }
 
@@ -44,7 +44,8 @@ json confirmed(json button, std::string_view question) {
 }
 
 json option(std::string_view label, std::string_view value) {
-  return {{"text", text(label)}, {"value", value}};
+  constexpr std::size_t kOptionCharsMax = 75;
+  return {{"text", text(label, kOptionCharsMax)}, {"value", value}};
 }
 
 json input(std::string_view id, std::string_view label, std::string_view hint, json element) {

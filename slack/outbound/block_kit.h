@@ -3,15 +3,17 @@
 // All text is plain text, in which Slack shows emoji codes but no links, mentions or formatting.
 #pragma once
 
+#include <cstddef>
 #include <nlohmann/json.hpp>
 #include <string_view>
 #include <vector>
 
+#include "slack/outbound/block_limits.h"
 #include "slack/outbound/blocks.h"
 
 namespace slack::kit {
 
-[[nodiscard]] nlohmann::json text(std::string_view plain);
+[[nodiscard]] nlohmann::json text(std::string_view plain, std::size_t chars_max = kSectionCharsMax);
 [[nodiscard]] nlohmann::json section(std::string_view plain, nlohmann::json accessory = {});
 [[nodiscard]] nlohmann::json actions(nlohmann::json elements);
 [[nodiscard]] nlohmann::json button(std::string_view label, std::string_view action_id);

@@ -21,12 +21,9 @@ int per_minute(std::string_view method) {
   if (method == kPostMessage || method == kPostEphemeral) return 90;
   if (method == kSetPhoto || method == kDeletePhoto) return 18;
   if (method == kGetProfile || method == kUserInfo || method.starts_with("views.")) return 90;
-  if (method == kOAuthAccess || method == kTestAuth) return 90;
+  if (method == kOAuthAccess || method == kTestAuth || method == kChannelMembers) return 90;
   return 45;
 }
-
-// Nobody waits for a pin. Whoever takes over from another caller would see each of a burst refused.
-int burst_of(std::string_view method) { return method == kAddPin ? 1 : RateBudget::kBurst; }
 
 std::string name_of(std::string_view installation, std::string_view method) {
   return std::string(installation).append(" ").append(method);
@@ -50,13 +47,21 @@ std::chrono::microseconds RateBudget::interval(std::string_view method) const {
   return whole * static_cast<std::int64_t>(peers_) / static_cast<std::int64_t>(seen_);
 }
 
+std::int64_t RateBudget::burst_of(std::string_view method) const {
+  // Nobody waits for a pin. A peer that takes over would see each call of a burst refused.
+  if (method == kAddPin) return 1;
+  // An incident is hidden from responders until Slack has said that its channel is public.
+  if (method != kChannelInfo) return kBurst;
+  return static_cast<std::int64_t>(std::max<std::size_t>(kLookupBurst * seen_ / peers_, 1));
+}
+
 Instant RateBudget::next(Instant now, const std::string& installation, std::string_view method,
                          const std::string& channel) const {
   Instant free = std::max(now, at(held_, name_of(installation, "")));
   free = std::max(free, at(held_, name_of(installation, method)));
   if (!channel.empty()) free = std::max(free, at(held_, installation + '/' + channel));
   const auto spent = spent_.find(name_of(installation, method));
-  if (spent == spent_.end()) return free;
+  if (spent == spent_.end() || method == kOpenView) return free;
   return std::max(free, spent->second - interval(method) * (burst_of(method) - 1));
 }
 

@@ -5,7 +5,8 @@
 // side that sees k of n peers uses k/n of the budget, so that both together keep to it.
 //
 // Shape    a virtual clock for each (installation, method), as the leaky bucket of ATM's GCRA:
-//          kBurst calls at once, of pins one, then one for each interval.
+//          a burst of calls at once, normally kBurst, then one for each interval. views.open has no
+//          budget, because its trigger expires in three seconds.
 // Size     what is free again is forgotten; kHeldMax names at most are kept beyond that.
 // Source   docs.slack.dev/apis/web-api/rate-limits; the tiers of slack/outbound/web_api.h's
 //          methods.
@@ -13,6 +14,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <string>
 #include <string_view>
@@ -24,6 +26,7 @@ namespace slack {
 class RateBudget {
  public:
   static constexpr int kBurst = 5;
+  static constexpr std::size_t kLookupBurst = 44;  // Just below a minute of conversations.info.
   static constexpr std::chrono::seconds kChannelPause{1};
   static constexpr std::size_t kHeldMax = 4'096;
 
@@ -48,10 +51,11 @@ class RateBudget {
   using Times = std::map<std::string, crdt::Instant, std::less<>>;
 
   [[nodiscard]] std::chrono::microseconds interval(std::string_view method) const;
+  [[nodiscard]] std::int64_t burst_of(std::string_view method) const;
   void forget(crdt::Instant now);
 
   Times held_;   // Until then not at all.
-  Times spent_;  // The virtual clocks: kBurst intervals ahead of now at most.
+  Times spent_;  // The virtual clocks: a burst of intervals ahead of now at most.
   crdt::Instant forfeited_at_ = crdt::Instant::min();
   std::size_t seen_ = 1;
   std::size_t peers_ = 1;

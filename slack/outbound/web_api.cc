@@ -96,6 +96,21 @@ std::string ephemeral_arguments(std::string_view channel, std::string_view user,
   return out;
 }
 
+std::string direct_arguments(std::string_view user, std::string_view reply) {
+  const nlohmann::json said = parse_json(reply).value_or(nullptr);
+  nlohmann::json blocks = nlohmann::json::array();
+  for (nlohmann::json block : child(said, "blocks")) {
+    if (!block.is_object() || string_at(block, "type") == "actions") continue;
+    block.erase("accessory");
+    blocks.push_back(std::move(block));
+  }
+  return json_text({{"channel", user},
+                    {"text", string_at(said, "text")},
+                    {"blocks", blocks},
+                    {"unfurl_links", false},
+                    {"unfurl_media", false}});
+}
+
 std::string response_arguments(std::string_view reply, bool replace) {
   nlohmann::json body = parse_json(reply).value_or(nlohmann::json::object());
   body["replace_original"] = replace;

@@ -35,6 +35,7 @@ inline constexpr std::string_view kOpenView = "views.open";
 inline constexpr std::string_view kUpdateView = "views.update";
 inline constexpr std::string_view kPublishView = "views.publish";
 inline constexpr std::string_view kChannelInfo = "conversations.info";
+inline constexpr std::string_view kChannelMembers = "conversations.members";
 inline constexpr std::string_view kCreateChannel = "conversations.create";
 inline constexpr std::string_view kJoinChannel = "conversations.join";
 inline constexpr std::string_view kInviteToChannel = "conversations.invite";
@@ -66,6 +67,8 @@ struct MessageText {
 // `reply`: JSON as it answers a slash command.
 [[nodiscard]] std::string ephemeral_arguments(std::string_view channel, std::string_view user,
                                               std::string_view reply, std::string_view thread = {});
+// Sends such a reply to a user as a DM, without its buttons.
+[[nodiscard]] std::string direct_arguments(std::string_view user, std::string_view reply);
 // The body for a response_url. With `replace`, it replaces the message whose button was pressed.
 [[nodiscard]] std::string response_arguments(std::string_view reply, bool replace);
 [[nodiscard]] std::string update_arguments(std::string_view channel, std::string_view ts,
@@ -106,6 +109,10 @@ struct ApiOutcome {
 };
 
 [[nodiscard]] ApiVerdict classify_error(std::string_view error);
+// chat.update has another code for an archived channel than the other methods.
+[[nodiscard]] inline bool means_archived(std::string_view error) {
+  return error == "is_archived" || error == "is_inactive";
+}
 
 // `status` is HTTP's; 0 where no answer came.
 [[nodiscard]] ApiOutcome read_answer(int status, std::string_view body);

@@ -9,6 +9,23 @@
 #include "slack/text/utf8.h"
 
 namespace slack {
+namespace {
+
+// Returns the NFKC form without invisible characters, with one more option of utf8proc applied.
+std::string normalized_text(std::string_view text, int option) {
+  const std::string valid = to_valid_utf8(text);
+  const auto options = static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPOSE |
+                                                      UTF8PROC_COMPAT | UTF8PROC_IGNORE | option);
+  utf8proc_uint8_t* mapped = nullptr;
+  const auto size = utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(valid.data()),
+                                 static_cast<utf8proc_ssize_t>(valid.size()), &mapped, options);
+  CHECK(size >= 0);
+  std::string out(reinterpret_cast<const char*>(mapped), static_cast<std::size_t>(size));
+  std::free(mapped);
+  return out;
+}
+
+}  // namespace
 
 FoldedChar fold_char(std::uint32_t code_point) {
   if (code_point <= 0x20 || (code_point >= 0x7F && code_point <= 0xA0)) return {CharClass::kSpace};
@@ -41,16 +58,13 @@ FoldedChar fold_char(std::uint32_t code_point) {
 
 std::string casefold(std::string_view text) {
   if (ascii_bytes(text) == text.size()) return to_lower(text);
-  const std::string valid = to_valid_utf8(text);
-  const auto options = static_cast<utf8proc_option_t>(
-      UTF8PROC_STABLE | UTF8PROC_COMPOSE | UTF8PROC_COMPAT | UTF8PROC_CASEFOLD | UTF8PROC_IGNORE);
-  utf8proc_uint8_t* folded = nullptr;
-  const auto size = utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(valid.data()),
-                                 static_cast<utf8proc_ssize_t>(valid.size()), &folded, options);
-  CHECK(size >= 0);
-  std::string out(reinterpret_cast<const char*>(folded), static_cast<std::size_t>(size));
-  std::free(folded);
-  return out;
+  return normalized_text(text, UTF8PROC_CASEFOLD);
+}
+
+std::string to_ascii(std::string_view text) {
+  std::string ascii = normalized_text(text, UTF8PROC_STRIPMARK);
+  std::erase_if(ascii, [](char c) { return static_cast<unsigned char>(c) >= 0x80; });
+  return ascii;
 }
 
 }  // namespace slack

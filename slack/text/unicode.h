@@ -25,4 +25,7 @@ struct FoldedChar {
 // Returns the NFKC case folding of `text`, without invisible characters. Accepts any bytes.
 [[nodiscard]] std::string casefold(std::string_view text);
 
+// Removes accents, and then every character that is still outside ASCII. Accepts any bytes.
+[[nodiscard]] std::string to_ascii(std::string_view text);
+
 }  // namespace slack

@@ -20,6 +20,14 @@ std::string real_name_of(const nlohmann::json& user) {
   return {};
 }
 
+std::string workspace_of(const nlohmann::json& user) {
+  if (std::string team = string_at(user, "team_id"); team.starts_with('T')) return team;
+  for (const nlohmann::json& team : child(child(user, "enterprise_user"), "teams")) {
+    if (team.is_string()) return team.get<std::string>();
+  }
+  return {};
+}
+
 Membership membership_of(const nlohmann::json& user) {
   constexpr std::int64_t kDaySeconds = 86'400;
   const nlohmann::json& in_enterprise = child(user, "enterprise_user");
@@ -34,7 +42,8 @@ Membership membership_of(const nlohmann::json& user) {
                    true_at(user, "is_ultra_restricted"),
           .team_admin = is_admin(user),
           .enterprise_admin = is_admin(in_enterprise),
-          .utc_offset = std::chrono::seconds(std::clamp(offset, -kDaySeconds, kDaySeconds))};
+          .utc_offset = std::chrono::seconds(std::clamp(offset, -kDaySeconds, kDaySeconds)),
+          .workspace = workspace_of(user)};
 }
 
 }  // namespace

@@ -25,6 +25,8 @@ struct Membership {
   bool team_admin = false;
   bool enterprise_admin = false;
   std::chrono::seconds utc_offset{0};
+  // One of the user's workspaces. On Enterprise Grid, `team` can be the organization.
+  std::string workspace{};
 
   // Whether the user is a guest, or belongs to neither the tenant's workspace nor its organization.
   [[nodiscard]] bool is_outsider(const Tenant& tenant) const;

@@ -2,6 +2,7 @@
 
 #include "slack/incident/model/audience.h"
 #include "slack/incident/model/incident.h"
+#include "slack/incident/model/notice_record.h"
 
 namespace slack::webhooks {
 namespace {
@@ -12,6 +13,16 @@ using Verdict = Clearance::Verdict;
 constexpr std::chrono::seconds kDocumentWait{10};
 // Slack normally says within two seconds whether a channel is private.
 constexpr std::chrono::seconds kPrivacyWait{60};
+// After this time the last answer counts, so that events leave while Slack is down.
+constexpr std::chrono::seconds kRecheckWait{5};
+
+// Whether the event makes the notice feature ask Slack if the channel is still public.
+bool causes_recheck(FeatureContext& context, const ChannelId& id, const Message& message) {
+  const auto notices = context.copy_of(id.notice_key());
+  const crdt::WallTime asked =
+      notices ? read_field(*notices, kLookedUpPath).time() : crdt::WallTime{};
+  return asked != crdt::WallTime{} && asked + kChannelFactsLast < message.cause.time;
+}
 
 }  // namespace
 
@@ -37,6 +48,7 @@ Clearance clear(Pipeline& pipeline, const Message& message, crdt::Instant queued
       if (waited < kPrivacyWait) return {Verdict::kWait};
       return {declared ? Verdict::kStuck : Verdict::kWithhold};
     }
+    if (waited < kRecheckWait && causes_recheck(context, current, message)) return {Verdict::kWait};
   }
   const auto document = context.document(current.incident_key());
   if (!document) return {Verdict::kWait};

@@ -21,7 +21,9 @@ bool was_ever_declared(const crdt::Document& document) {
 
 bool Collector::collect(std::string_view key, std::uint64_t row) {
   const crdt::WallTime time = timeline_time(key);
-  const auto covers = [&](const auto& type) { return type.second <= time; };
+  const auto covers = [&](const auto& type) {
+    return pipeline_.start.precedes(type.second, time, row);
+  };
   const auto id = ChannelId::from_key(timeline_document(key));
   if (!id || std::ranges::none_of(pipeline_.subscription, covers)) return true;
   if (pipeline_.outbox.deliveries().full() || reviews_.full()) return false;
@@ -32,7 +34,7 @@ bool Collector::collect(std::string_view key, std::uint64_t row) {
   if (!activity) return true;
   request_review(*id, *activity, row);
   const auto document = pipeline_.context.document(id->incident_key());
-  if (!document || admits(*id, **document)) queue(messages_of(*id, *activity), row);
+  if (!document || admits(*id, **document)) queue(messages_of(*id, *activity), row, time);
   return true;
 }
 
@@ -76,21 +78,26 @@ bool Collector::review(const ChannelId& id) {
   // Without the incidents that were merged into this one: their messages keep their own ids.
   const auto history = load_history(pipeline_.context, id, crdt::Document());
   if (!history) return false;
+  const crdt::WallTime trigger = milestone.value_or(crdt::WallTime::max());
   for (const Activity& activity : *history) {
     if (milestone && !activity.command && is_recent(activity.time)) {
-      queue(messages_of(id, activity), row);
+      queue(messages_of(id, activity), row, trigger);
     }
   }
   const auto created = pipeline_.subscription.find(kFollowUpCreated);
   const bool selected = created != pipeline_.subscription.end();
-  queue(follow_up_messages(id, *history, selected ? created->second : crdt::WallTime{}), row);
+  const crdt::WallTime since = selected ? std::min(created->second, trigger) : crdt::WallTime{};
+  queue(follow_up_messages(id, *history, since), row, trigger);
   return true;
 }
 
-void Collector::queue(std::vector<Message> messages, std::uint64_t row) {
+void Collector::queue(std::vector<Message> messages, std::uint64_t row, crdt::WallTime trigger) {
   for (Message& message : messages) {
     const auto type = pipeline_.subscription.find(message.type);
-    if (type == pipeline_.subscription.end() || message.cause.time < type->second) continue;
+    if (type == pipeline_.subscription.end()) continue;
+    // Only an activity from a slow clock excuses the early dates of the history that it brings.
+    const std::uint64_t arrival = trigger < type->second ? row : 0;
+    if (!pipeline_.start.precedes(type->second, message.cause.time, arrival)) continue;
     queue_message(pipeline_, std::move(message), row);
   }
 }

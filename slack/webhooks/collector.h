@@ -35,7 +35,9 @@ class Collector {
   [[nodiscard]] bool review(const ChannelId& id);
   // Whether the endpoint may ever get the events of this document.
   [[nodiscard]] bool admits(const ChannelId& id, const crdt::Document& document) const;
-  void queue(std::vector<Message> messages, std::uint64_t row);
+  // Queues the messages that the subscription covers. `trigger` is the time of the activity in the
+  // log row `row`.
+  void queue(std::vector<Message> messages, std::uint64_t row, crdt::WallTime trigger);
 
   Pipeline& pipeline_;
   work::Queue<ChannelId, Milestone> reviews_;

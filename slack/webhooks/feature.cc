@@ -114,11 +114,15 @@ class EndpointFeature final : public Feature {
       pipeline.outbox.configure(host_of(*endpoint), filter_of(*endpoint));
       subscribed_ = false;
     }
-    if (subscribed_) return true;
-    auto subscription = subscribe(context, *endpoint);
-    if (!subscription) return false;
-    pipeline.subscription = *std::move(subscription);
-    subscribed_ = true;
+    if (!subscribed_) {
+      auto subscription = subscribe(context, *endpoint);
+      if (!subscription) return false;
+      pipeline.subscription = *std::move(subscription);
+      subscribed_ = true;
+      settled_ = false;
+    }
+    settled_ = settled_ || pipeline.start.settle(context, pipeline.subscription,
+                                                 context.owner_rank(name_).working);
     return true;
   }
 
@@ -132,6 +136,7 @@ class EndpointFeature final : public Feature {
   std::optional<Pipeline> pipeline_;
   std::optional<Collector> collector_;
   bool subscribed_ = false;
+  bool settled_ = false;
 };
 
 }  // namespace

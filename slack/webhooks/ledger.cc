@@ -29,8 +29,8 @@ std::string filter_of(const WebhookEndpoint& endpoint) {
 
 std::optional<Subscription> subscribe(FeatureContext& context, const WebhookEndpoint& endpoint) {
   // Requests carry whole seconds of Slack's clock or of a peer's.
-  const crdt::WallTime now =
-      std::chrono::floor<std::chrono::seconds>(std::min(context.slack_time(), context.now().wall));
+  const crdt::WallTime now = std::chrono::floor<std::chrono::seconds>(
+      std::min(context.slack_time(), context.cluster_time()));
   Subscription subscription;
   const std::vector<std::string> all{"*"};
   for (const std::string& pattern : endpoint.events.empty() ? all : endpoint.events) {

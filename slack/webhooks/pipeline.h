@@ -6,6 +6,7 @@
 #include "slack/incident/settings/store.h"
 #include "slack/webhooks/ledger.h"
 #include "slack/webhooks/message.h"
+#include "slack/webhooks/subscription_start.h"
 #include "slack/work/outbox.h"
 
 namespace slack::webhooks {
@@ -23,6 +24,7 @@ struct Pipeline {
   WebhookEndpoint endpoint{};
   SettingsCache settings{};
   Subscription subscription{};
+  SubscriptionStart start{};
 
   [[nodiscard]] crdt::Instant now() const { return context.now().steady; }
   [[nodiscard]] auto age_of(crdt::WallTime time) const { return context.slack_time() - time; }

@@ -26,7 +26,7 @@ class SignedPost final : public work::Message {
     FeatureContext& context = pipeline_.context;
     const Snapshot snapshot{clearance.incident, *clearance.document,
                             pipeline_.settings.get(context), context.settings().console_url};
-    context.request(request_for(pipeline_.endpoint, message_, snapshot, context.now().wall),
+    context.request(request_for(pipeline_.endpoint, message_, snapshot, context.cluster_time()),
                     [on_answer = std::move(on_answer)](const HttpResult& result) {
                       on_answer(work::answer_of(result));
                     });

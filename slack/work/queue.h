@@ -30,7 +30,12 @@ namespace slack::work {
 // briefly be no owner, so the other peers follow after this time and normally find nothing to do.
 inline constexpr std::chrono::seconds kOwnerWait{10};
 
-enum class Priority { kHigh, kNormal, kLow };
+enum class Priority : std::size_t { kHigh = 0, kNormal = 1'000, kLow = 2'000 };
+
+// Returns a priority from kHigh down to kNormal. `position` is 0 for the most urgent.
+[[nodiscard]] constexpr Priority urgency(std::size_t position) {
+  return std::min(static_cast<Priority>(position), Priority::kNormal);
+}
 
 struct QueuePolicy {
   int items_per_pass = 1;

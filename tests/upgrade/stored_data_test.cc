@@ -67,5 +67,31 @@ TEST_F(Upgrade, KeepsTheIncidentsAlertsPersonasModelsAndSignInsOfTheRelease) {
   }
 }
 
+TEST_F(Upgrade, AnAlertThatWasResolvedOnTheReleaseStaysResolved) {
+  if (released_has_only_tasks()) GTEST_SKIP() << "this release has no alerts";
+  await_convergence(cluster);
+  const node::HttpHeaders browser = sign_in(grant("responder"));
+  const node::HttpCall alert = firing_alert(grant("alerts"));
+  const auto deliver = [&](std::size_t peer) {
+    return nlohmann::json::parse(call(peer, alert).body);
+  };
+  ASSERT_TRUE(cluster.stop(2));
+  start_upgraded(2);
+  await_convergence(cluster);
+  const std::string id = deliver(2).at("incident");
+  await_convergence(cluster);
+  ASSERT_EQ(
+      call(0, {"PATCH", "/api/v1/incidents/" + id, browser, R"({"phase": "resolved"})"}).status,
+      200);
+  for (const std::size_t upgraded : {1, 0}) {
+    ASSERT_TRUE(cluster.stop(upgraded));
+    start_upgraded(upgraded);
+    await_convergence(cluster);
+    for (const std::size_t peer : Deployment::kPeers) {
+      EXPECT_EQ(deliver(peer), (nlohmann::json{{"action", "repeated"}, {"incident", id}})) << peer;
+    }
+  }
+}
+
 }  // namespace
 }  // namespace tests

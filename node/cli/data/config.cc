@@ -15,7 +15,9 @@
 #include "node/os/log.h"
 #include "node/os/named_file.h"
 #include "node/os/text_file.h"
+#include "slack/features.h"
 #include "slack/json/exact_json.h"
+#include "slack/json/json_file.h"
 #include "slack/text/form.h"
 #include "slack/text/utf8.h"
 
@@ -53,6 +55,9 @@ int show(const ConfigOptions& options, const AdminClient& client,
          const crdt::Result<json>& answer) {
   if (!answer) return failed(answer.error(), client.failure());
   const json wait = answer->value("wait", json());
+  for (const json& warning : slack::child(*answer, "warnings")) {
+    std::cerr << "Warning: " << escape_control(warning.get<std::string>()) << "\n";
+  }
   if (options.json) {
     std::cout << slack::exact_json_text(*answer) << "\n";
     return wait_outcome(wait, options.wait);
@@ -104,12 +109,23 @@ int change_key(const ConfigOptions& options, std::string_view method, json body)
   return show(options, *client, answer);
 }
 
+// The keys that Muster itself reads are parsed like a file for `muster apply`.
 crdt::Result<json> value_to_set(const ConfigOptions& options) {
-  if (options.value) return value_of(*options.value);
+  const bool strict = slack::app_hooks().reads(options.key);
+  if (options.value) {
+    const bool is_object = without_padding(*options.value).starts_with('{');
+    return strict && is_object ? slack::parse_json_file(*options.value) : value_of(*options.value);
+  }
   if (options.value_file.empty()) return crdt::Error("a value or --file is required");
-  const auto text = read_text_input(options.value_file);
-  if (!text) return text.error();
-  return value_of(std::string(without_padding(*text)));
+  const auto bytes = read_text_input(options.value_file);
+  if (!bytes) return bytes.error();
+  if (strict) {
+    auto value = slack::parse_edited_file(*bytes);
+    if (!value) return crdt::Error(options.value_file + ": " + value.error().message);
+    return value;
+  }
+  const auto text = slack::decode_text_file(*bytes);
+  return value_of(std::string(without_padding(text ? *text : *bytes)));
 }
 
 int set(const ConfigOptions& options) {

@@ -28,7 +28,7 @@ WebRequest check_request(Credential credential, const std::string& value,
   request.headers = {{"Content-Type", "application/x-www-form-urlencoded"}};
   request.timeout = kCheckWithin;
   if (credential == Credential::kClientSecret) {
-    // No method only checks a client. This one fails with a different error for a valid client.
+    // No method only checks a client. This one can reveal a wrong client, but not confirm one.
     request.url = "oauth.v2.access";
     request.body = slack::form_encode("client_id", client_id) + "&" +
                    slack::form_encode("client_secret", value) + "&code=muster-setup-check";
@@ -85,7 +85,10 @@ CredentialCheck judge_credential_error(Credential credential, const std::string&
     if (error == "invalid_client_id") {
       return {CheckOutcome::kWrongClientId, "Slack does not know the client ID"};
     }
-    if (error == "invalid_code") return {CheckOutcome::kAccepted};
+    if (error == "invalid_code") {
+      return {CheckOutcome::kUnchecked,
+              "only connecting a profile or installing the app confirms it"};
+    }
     if (error != "bad_client_secret") return {CheckOutcome::kUnchecked, "Slack answered " + error};
   }
   if (credential == Credential::kAppToken && error == "missing_scope") {

@@ -80,7 +80,7 @@ export function openDeclareForm(settings) {
     h(
       "label.check",
       h("input", { type: "checkbox", checked: choices.private, onclick: setPrivate }),
-      "Private: only participants and operators can see it",
+      "Private: only its channel's members, task and role holders, and operators can see it",
     ),
     h("p.muted.small", "Muster creates the Slack channel as soon as Slack is reachable."),
   ];

@@ -28,15 +28,6 @@ void summarize_tasks(const crdt::Document& document, const StatusSet& statuses,
 
 }  // namespace
 
-bool IncidentSummary::has_participant(std::string_view user) const {
-  for (std::string_view rest = participants; !rest.empty();) {
-    const std::string_view one = rest.substr(0, rest.find(' '));
-    if (one == user) return true;
-    rest.remove_prefix(std::min(one.size() + 1, rest.size()));
-  }
-  return false;
-}
-
 IncidentSummary summarize(const ChannelId& id, const crdt::Document& document,
                           const crdt::Document& notices, const StatusSet& statuses) {
   const Incident incident = read_incident(document, id);
@@ -45,10 +36,8 @@ IncidentSummary summarize(const ChannelId& id, const crdt::Document& document,
   summary.installation = incident.channel.value_or(id).installation;
   if (incident.channel) summary.channel = incident.channel->channel;
   summary.channel_name = read_field(document, kChannelNamePath).value();
-  for (const std::string& user : participants_of(document, incident)) {
-    // Release 0.1.0 stored typed names as assignees.
-    if (user.find(' ') == std::string::npos) summary.participants.append(user).append(" ");
-  }
+  summary.participants = join_names(participants_of(document, incident));
+  summary.audience = join_names(audience_of(document, incident, notices));
   summarize_tasks(document, statuses, summary);
   summary.conflicts = static_cast<std::uint32_t>(open_conflicts(document).size());
   if (incident.declared) {
@@ -78,7 +67,7 @@ std::vector<Conflict> open_conflicts(const crdt::Document& document) {
 
 bool may_see(const Caller& caller, const IncidentSummary& summary, const AppSettings& settings) {
   if (caller.role == Role::kOperator) return true;
-  if (caller.role == Role::kResponder && summary.has_participant(caller.actor())) return true;
+  if (caller.role == Role::kResponder && has_name(summary.audience, caller.actor())) return true;
   if (summary.privacy != Privacy::kPublic || caller.guest) return false;
   if (caller.user.empty()) return true;
   if (summary.installation == kDefaultWorkspace) return serves_one_workspace(settings);

@@ -30,7 +30,8 @@ struct IncidentSummary {
   std::string phase;
   std::string severity;
   std::string lead;
-  std::string participants;  // Each is followed by a space.
+  std::string participants;  // See join_names().
+  std::string audience;
   crdt::WallTime started;
   crdt::WallTime resolved;
   crdt::WallTime updated;
@@ -41,11 +42,9 @@ struct IncidentSummary {
   static auto fields(auto& self) {
     return std::tie(self.state, self.privacy, self.installation, self.channel, self.channel_name,
                     self.title, self.phase, self.severity, self.lead, self.participants,
-                    self.started, self.resolved, self.updated, self.open_tasks, self.total_tasks,
-                    self.conflicts);
+                    self.audience, self.started, self.resolved, self.updated, self.open_tasks,
+                    self.total_tasks, self.conflicts);
   }
-
-  [[nodiscard]] bool has_participant(std::string_view user) const;
 };
 
 [[nodiscard]] IncidentSummary summarize(const ChannelId& id, const crdt::Document& document,

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "crdt/types/handled_set.h"
+#include "slack/feature/clock_error.h"
 #include "slack/inbound/signature.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/notice_record.h"
@@ -16,7 +17,7 @@ namespace {
 using StepKind = BoardStep::Kind;
 
 // A channel without a board gets none if its last change is older: the incident is over.
-constexpr std::chrono::hours kRecent{24};
+constexpr std::chrono::hours kRecent = kClockErrorMax + std::chrono::hours(23);
 
 crdt::WallTime last_request_time(const crdt::Document& tasks) {
   return crdt::WallTime(std::chrono::microseconds(crdt::last_handled(tasks).micros));
@@ -65,6 +66,7 @@ std::optional<BoardState> ChannelBoard::read(FeatureContext& context) {
   const Incident incident = read_incident(**tasks, id_);
   address_ = incident.channel.value_or(id_);
   state.goal.obsolete = incident.merged_into.has_value();
+  state.goal.no_channel = incident.deleted || !incident.channel;
   if (!state.record.posted.empty()) return state;
   const bool recent =
       std::max(last_request_time(**tasks), state.record.invited) > state.goal.now - kRecent;
@@ -162,7 +164,7 @@ void ChannelBoard::report_absence(FeatureContext& context, const BoardStep& step
                                   const ApiOutcome& outcome) {
   // Slack does not admit to an outsider that a private channel exists.
   const bool shut_out = step.kind == StepKind::kJoin ? outcome.verdict != ApiVerdict::kNoAccess &&
-                                                           outcome.error != "is_archived"
+                                                           !means_archived(outcome.error)
                                                      : outcome.error == "channel_not_found";
   const auto tasks = context.document(id_.incident_key());
   if (!shut_out || !tasks) return;

@@ -15,7 +15,7 @@ bool is_current(const BoardRecord& record, const BoardGoal& goal) {
 bool is_abandoned(const BoardStep& step, const BoardRecord& record, const BoardGoal& goal) {
   const auto found = record.failures.find(step.method());
   if (found == record.failures.end() || found->second.version != goal.version) return false;
-  return found->second.error == "is_archived" || found->second.since < goal.now - kRetryFor;
+  return means_archived(found->second.error) || found->second.since < goal.now - kRetryFor;
 }
 
 // Joining is tried once per change, and not again right after it has succeeded.
@@ -56,6 +56,7 @@ std::string_view BoardStep::method() const {
 std::vector<BoardStep> pending_steps(const BoardRecord& record, const BoardGoal& goal) {
   using Kind = BoardStep::Kind;
   std::vector<BoardStep> steps;
+  if (goal.no_channel) return steps;
   for (const auto& [id, since] : record.intents) steps.push_back({Kind::kLookUp, id});
   for (const std::string& id : record.updating) steps.push_back({Kind::kInvalidate, id});
   const bool lacks_board = record.posted.empty() && goal.wants_board;

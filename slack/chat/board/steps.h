@@ -50,7 +50,8 @@ struct BoardGoal {
   bool partitioned = false;
   bool wants_board = true;  // Whether to post a board if the channel has none.
   crdt::WallTime now{};
-  bool obsolete = false;  // The incident has been merged into another, which has its own board.
+  bool obsolete = false;    // The incident has been merged into another, which has its own board.
+  bool no_channel = false;  // It has been deleted, or its address has not reached this peer.
 };
 
 // Returns the steps in order of preference. Call it again after each step.

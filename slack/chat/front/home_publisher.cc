@@ -23,7 +23,13 @@ constexpr std::size_t kHomeDocumentsMax = 100;
 
 void HomePublisher::publish(const Tenant& tenant, const std::string& user) {
   if (!shared_.calls_slack) return;
-  list_channels(std::make_shared<Job>(Job{tenant, user, tenant.installation()}), "");
+  const auto job = std::make_shared<Job>(Job{tenant, user, tenant.installation()});
+  if (!tenant.organization_wide || !tenant.team.empty()) return list_channels(job, "");
+  // An organization-wide token needs to be told the workspace.
+  users::lookup(context_, {job->installation, user}, [this, job](const users::Answer& answer) {
+    if (answer.membership) job->tenant.team = answer.membership->workspace;
+    list_channels(job, "");
+  });
 }
 
 void HomePublisher::list_channels(const JobPtr& job, const std::string& cursor) {

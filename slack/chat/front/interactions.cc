@@ -9,6 +9,7 @@
 #include "slack/chat/notify/message_fetcher.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/undo.h"
+#include "slack/incident/model/audience.h"
 #include "slack/incident/respond.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/block_kit.h"
@@ -80,6 +81,16 @@ void bind_buttons(Message& reply, const std::string& channel) {
   });
 }
 
+// A button in a DM outlives its user's membership.
+bool has_lost_access(Session& session) {
+  const ChannelId& id = session.situation().id;
+  const std::string& user = session.sender().user_id;
+  const auto notices = session.context().copy_of(id.notice_key());
+  const crdt::Document& document = session.document();
+  return document.winner(left_path(user)) != nullptr ||
+         (notices && is_shut_out(document, read_incident(document, id), *notices, user));
+}
+
 // App Home has no place for an ephemeral message.
 void show_in_modal(Session& session, const ButtonPress& press, const Message& reply) {
   const bool replaces = press.surface == Surface::kModal;
@@ -122,9 +133,7 @@ std::optional<Interaction> read_interaction(const Request& request) {
 Outcome handle_press(Session& session, const ButtonPress& button, const Press& press) {
   const bool in_view = button.surface == Surface::kHome || button.surface == Surface::kModal;
   session.from_home = in_view;
-  // A button in a DM outlives its user's membership.
-  const bool outsider =
-      !press.channel.empty() && session.document().winner(left_path(button.command.user_id));
+  const bool outsider = !press.channel.empty() && has_lost_access(session);
   Outcome outcome = outsider
                         ? reply_with("You are no longer in that channel, so I changed nothing.")
                         : act_on_press(session, press);

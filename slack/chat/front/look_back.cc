@@ -87,7 +87,9 @@ Outcome show_stats(Session& session, const ShowStats& show) {
         {.since = all ? 0 : unix_seconds(sender.signed_at - show.period),
          .installation = sender.installation(),
          .with_default = serves_one_workspace(session.context().settings()),
-         .patience = kStatsPatience},
+         .patience = kStatsPatience,
+         .user = sender.user_id,
+         .with_unknown = !services.shared.calls_slack},
         deliver);
   });
   if (!lookup || answer.waiting(now)) return defer_reply();

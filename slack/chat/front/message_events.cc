@@ -2,13 +2,16 @@
 
 #include <set>
 
+#include "crdt/document/path.h"
 #include "slack/chat/board/board.h"
 #include "slack/chat/front/commands.h"
+#include "slack/chat/notify/channel_facts.h"
 #include "slack/chat/notify/message_fetcher.h"
 #include "slack/inbound/events.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/links/links.h"
+#include "slack/incident/model/alert_marks.h"
 #include "slack/incident/model/messages.h"
 #include "slack/incident/model/notice_record.h"
 #include "slack/incident/respond.h"
@@ -25,6 +28,12 @@ std::string channel_in(const nlohmann::json& event) {
   return string_at(child(event, "item"), "channel");
 }
 
+// Whether a user has written to the app in its Messages tab.
+bool is_direct_message(const nlohmann::json& event) {
+  const std::string subtype = string_at(event, "subtype");
+  return string_at(event, "channel_type") == "im" && (subtype.empty() || subtype == "file_share");
+}
+
 Outcome silently(Outcome outcome) {
   outcome.reply.reset();
   return outcome;
@@ -39,11 +48,14 @@ Outcome answered(Outcome outcome, const SlashCommand& sender, std::string thread
 Outcome on_mention(Session& session, const ChannelEvent& event) {
   if (event.body.contains("edited") || event.body.contains("bot_id")) return {};
   const UserMessage message = read_message(event.body);
-  const std::string_view text = trim(message.text);
+  const std::string_view text = trim(session.sender().text);
   const std::size_t end = text.find('>');
   const bool addressed = end != std::string_view::npos && text.starts_with("<@") &&
                          (event.bot_user_id.empty() ||
                           text.substr(2, text.find_first_of("|>") - 2) == event.bot_user_id);
+  if (!addressed && is_direct_message(event.body)) {
+    return answered(run_text(session, text), session.sender(), message.thread_ts);
+  }
   if (!addressed) {
     return answered(reply_with("To give me a command, start your message with my name."),
                     session.sender(), message.thread_ts);
@@ -119,18 +131,21 @@ Outcome on_channel_change(Session& session, const ChannelEvent& event) {
   const ChannelId& id = session.situation().id;
   bool stored = true;
   const std::string& user = session.sender().user_id;
-  const auto set_flag = [&](std::string_view path, bool on) {
+  const auto set_archived = [&](bool on) {
     return context.update(id.incident_key(), session.sender().signed_at, [&](crdt::Edit& edit) {
-      if (on == edit.document().at(path).empty()) on ? edit.write(path, "") : edit.remove(path);
+      if (event.type.ends_with("_deleted")) edit.write(kDeletedPath, "");
+      if (on != edit.document().at(kArchivedPath).empty()) return;
+      on ? edit.write(kArchivedPath, "") : edit.remove(kArchivedPath);
+      if (on) mark_alerts_seen(edit);
     });
   };
   if (event.type == "member_joined_channel" && user == event.bot_user_id) {
     record_invitation(context, id);
-    stored = set_flag(kArchivedPath, false);
+    stored = set_archived(false);
   } else if (event.type.starts_with("member_")) {
-    stored = set_flag(left_path(user), event.type == "member_left_channel");
-  } else if (event.type.ends_with("archive")) {
-    stored = set_flag(kArchivedPath, event.type.ends_with("_archive"));
+    stored = record_membership(context, id, user, event.type == "member_joined_channel");
+  } else if (event.type.ends_with("archive") || event.type.ends_with("_deleted")) {
+    stored = set_archived(!event.type.ends_with("_unarchive"));
   } else if (event.type == "channel_id_changed") {
     const std::string channel = string_at(event.body, "new_channel_id");
     stored =
@@ -140,6 +155,11 @@ Outcome on_channel_change(Session& session, const ChannelEvent& event) {
     stored = context.update(id.notice_key(), context.slack_time(), [&](crdt::Edit& edit) {
       is_private ? edit.write(kPrivatePath, "") : edit.remove(kPrivatePath);
       is_private ? edit.remove(kPublicPath) : edit.write(kPublicPath, "");
+      if (is_private) return edit.write(kRecheckPath, "");
+      // Nothing keeps the list of a public channel current.
+      edit.remove(kMembersListedPath);
+      crdt::for_each_below(edit.document(), kMemberPath,
+                           [&](const std::string& path, auto, auto) { edit.remove(path); });
     });
   }
   return {.overload = stored ? Overload::kNone : Overload::kRetry};
@@ -151,15 +171,23 @@ std::optional<ChannelEvent> read_channel_event(const EventCallback& callback) {
   static const std::set<std::string_view> kSubtypes = {"message_changed", "message_deleted",
                                                        "channel_convert_to_private",
                                                        "channel_convert_to_public"};
-  const bool is_message = callback.event_type == "message";
+  bool is_message = callback.event_type == "message";
   // Most events are ordinary messages, which are not worth parsing again.
-  if (is_message && callback.event_json.find("\"subtype\"") == std::string::npos)
+  const auto mentions = [&](const char* text) {
+    return callback.event_json.find(text) != std::string::npos;
+  };
+  if (is_message && !mentions(R"("subtype")") && !mentions(R"("channel_type":"im")"))
     return std::nullopt;
   ChannelEvent event{callback.event_type,
                      parse_json(callback.event_json).value_or(nullptr),
                      {},
                      callback.bot_user_id,
                      callback.api_app_id};
+  if (is_message && is_direct_message(event.body)) {
+    if (event.body.contains("bot_id")) return std::nullopt;
+    event.type = "app_mention";
+    is_message = false;
+  }
   if (is_message) event.type = string_at(event.body, "subtype");
   if (is_message && !kSubtypes.contains(event.type)) return std::nullopt;
   SlashCommand& sender = event.sender;
@@ -173,12 +201,13 @@ std::optional<ChannelEvent> read_channel_event(const EventCallback& callback) {
   sender.signed_at = std::min(callback.event_time, callback.signed_at);
   sender.id = callback.id;
   if (event.type == "app_mention") sender.text = string_at(event.body, "text");
-  const bool anonymous =
-      is_message || event.type == "channel_id_changed" || event.type.ends_with("archive");
+  const bool anonymous = is_message || event.type == "channel_id_changed" ||
+                         event.type.ends_with("archive") || event.type.ends_with("_deleted");
   if (anonymous) sender.user_id.clear();
   if (event.type == "app_home_opened") {
     if (string_at(event.body, "tab") != "home") return std::nullopt;
     sender.channel_id.clear();
+    if (callback.team_id.starts_with('T')) sender.team_id = callback.team_id;
   } else if (!is_slack_id(sender.channel_id)) {
     return std::nullopt;
   }

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/chat/front/new_channel.h"
+#include "slack/inbound/slash_command.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/lifecycle.h"
 #include "slack/incident/change/task_commands.h"
@@ -13,6 +14,7 @@
 #include "slack/json/json_reader.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
+#include "slack/text/ascii.h"
 #include "slack/text/utf8.h"
 
 namespace slack::chat {
@@ -34,6 +36,11 @@ bool is_markup_field(const FieldId& id) {
   return id.kind == FieldKind::kText || id.kind == FieldKind::kTitle;
 }
 
+// A user menu cannot show a group, a token, or a name that release 0.1.0 stored as typed.
+bool is_selectable_user(std::string_view id) {
+  return is_user_id(id) && is_slack_id(id) && std::ranges::none_of(id, is_lower);
+}
+
 // Returns nothing for a value that the input cannot show. The input is then left out.
 std::optional<std::string> input_value(const Draft& draft, const FieldId& id) {
   const std::string value = draft.value(id);
@@ -47,14 +54,14 @@ std::optional<std::string> input_value(const Draft& draft, const FieldId& id) {
       (id.kind == FieldKind::kStatus && settings.statuses.find(value) == nullptr) ||
       (id.kind == FieldKind::kSeverity &&
        std::ranges::count(settings.severities, value, &Severity::name) == 0) ||
-      (id.kind == FieldKind::kLead && value.starts_with('S'));
+      (id.kind == FieldKind::kLead && !is_selectable_user(value));
   return unknown ? "" : value;
 }
 
 // The input shows only people, so groups are never touched.
 std::string people_of(const Task& task) {
   std::vector<std::string> users = task.assignees();
-  std::erase_if(users, [](const auto& user) { return user.find_first_of("UW") != 0; });
+  std::erase_if(users, [](const auto& user) { return !is_selectable_user(user); });
   users.resize(std::min(users.size(), kUsersMax));
   std::string joined;
   for (const std::string& user : users) joined.append(joined.empty() ? "" : ",").append(user);
@@ -161,6 +168,12 @@ void apply_other_inputs(Draft& draft, const FormState& state, const FormValues& 
   }
 }
 
+// A submission has no response in which to show a message.
+Outcome with_reply_target(const SlashCommand& sender, Outcome outcome) {
+  outcome.reply_to = {sender.installation(), sender.channel_id, sender.user_id};
+  return outcome;
+}
+
 // Keeps the modal open, with `message` below its first input.
 Outcome form_error(const FormValues& values, std::string_view message) {
   std::string input = "status";
@@ -234,8 +247,10 @@ Outcome submit_form(Session& session, FormState state, const FormValues& values)
     return form_error(values, "Please choose a channel.");
   }
   if (state.kind == FormKind::kDeclare && declare.place != Place::kHere) {
-    const auto refusal = store_new_incident(session, declare);
-    return refusal ? form_error(values, refusal->message) : Outcome{};
+    if (const auto refusal = store_new_incident(session, declare)) {
+      return form_error(values, refusal->message);
+    }
+    return with_reply_target(session.sender(), {.reply = confirm_new_incident(session, declare)});
   }
   const auto changed = changed_fields(session.document(), state, values);
   if (std::ranges::any_of(
@@ -258,9 +273,7 @@ Outcome submit_form(Session& session, FormState state, const FormValues& values)
     const auto view = draw_form(state, values, session.situation().settings, warnings);
     return {.body = json_text({{"response_action", "update"}, {"view", view}})};
   }
-  const SlashCommand& sender = session.sender();
-  outcome.reply_to = {sender.installation(), sender.channel_id, sender.user_id};
-  return outcome;
+  return with_reply_target(session.sender(), std::move(outcome));
 }
 
 }  // namespace slack::chat

@@ -23,32 +23,35 @@ std::optional<Question> store_new_incident(Session& session, const Declare& decl
                       });
 }
 
+std::optional<Message> confirm_new_incident(Session& session, const Declare& declare) {
+  const SlashCommand& sender = session.sender();
+  const std::string channel =
+      std::string(declare.place == Place::kNewChannel ? "the public" : "the private") +
+      " channel #" +
+      new_channel_name(session.situation().settings, ChannelId::placeholder({}, sender.id),
+                       declare.title, sender.signed_at);
+  const std::string creation =
+      session.services().shared.calls_slack
+          ? "I'm creating " + channel + " and will invite you."
+          : "This peer has no bot token, so " + channel + " appears only if another peer has one.";
+  return reply_with("You declared the incident. " + creation + " To withdraw it, type " +
+                    typed(sender.command, "undo") + " there.")
+      .reply;
+}
+
 Outcome declare_in_new_channel(Session& session, const Declare& declare) {
   if (auto refusal = store_new_incident(session, declare)) {
     MessageBuilder out;
     write_question(out, *std::move(refusal), session.sender().id);
     return {.reply = out.finish()};
   }
-  const bool calls_slack = session.services().shared.calls_slack;
   // Without this event, `undo` would revert the sender's previous change here.
   const auto leave_marker = [](Draft& draft) {
     if (!draft.document().empty()) draft.record({EventType::kDeclaredElsewhere});
   };
   Outcome outcome = session.change("declare", leave_marker);
   outcome.timeline_entry.clear();  // It has the title, which may be private.
-  const std::string channel =
-      std::string(declare.place == Place::kNewChannel ? "the public" : "the private") +
-      " channel #" +
-      new_channel_name(session.situation().settings,
-                       ChannelId::placeholder({}, session.sender().id), declare.title,
-                       session.sender().signed_at);
-  outcome.reply =
-      reply_with("You declared the incident. " +
-                 (calls_slack ? "I'm creating " + channel + " and will invite you."
-                              : "This peer has no bot token, so " + channel +
-                                    " appears only if another peer has one.") +
-                 " To withdraw it, type " + typed(session.sender().command, "undo") + " there.")
-          .reply;
+  outcome.reply = confirm_new_incident(session, declare);
   return outcome;
 }
 

@@ -13,4 +13,6 @@ namespace slack::chat {
 
 [[nodiscard]] Outcome declare_in_new_channel(Session& session, const Declare& declare);
 
+[[nodiscard]] std::optional<Message> confirm_new_incident(Session& session, const Declare& declare);
+
 }  // namespace slack::chat

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "slack/incident/change/apply.h"
 #include "slack/incident/respond.h"
 
 namespace slack::chat {
@@ -10,18 +11,12 @@ Session::Session(Services& services, SlashCommand sender, const std::string& key
     : services_(services),
       sender_(std::move(sender)),
       key_(key),
-      situation_{.id = ChannelId::from_key(key).value(),
-                 .now = context().now().wall,
-                 .settings = services.shared.settings.get(context()),
-                 .user_name = sender_.user_name,
-                 .playbooks = [this] { return read_playbooks(context()); },
-                 .history =
-                     [this](crdt::WallTime since) {
-                       return load_history(context(), situation_.id, document(), since);
-                     }} {
-  const ClusterView cluster = context().cluster();
-  situation_.letter = cluster.letter;
-  situation_.split = cluster.partitioned();
+      situation_(situation_of(context(), ChannelId::from_key(key).value(),
+                              services.shared.settings.get(context()))) {
+  situation_.user_name = sender_.user_name;
+  situation_.history = [this](crdt::WallTime since) {
+    return load_history(context(), situation_.id, document(), since);
+  };
 }
 
 const crdt::Document& Session::document() { return *context().document(key_).value(); }

@@ -35,7 +35,7 @@ MessageText draw_summary(const Turn& turn) {
 
 bool is_gone(const ApiOutcome& outcome) {
   return outcome.verdict == ApiVerdict::kNoMessage || outcome.verdict == ApiVerdict::kImmutable ||
-         outcome.error == "is_archived";
+         means_archived(outcome.error);
 }
 
 void propose_removal(Turn& turn, const PostedSummary& summary) {

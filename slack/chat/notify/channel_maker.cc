@@ -1,6 +1,7 @@
 #include "slack/chat/notify/channel_maker.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <nlohmann/json.hpp>
 
 #include "slack/feature/packed.h"
@@ -15,6 +16,8 @@ namespace slack::chat {
 namespace {
 
 constexpr std::size_t kInvitedMax = 30;  // Further participants can join by themselves.
+constexpr std::chrono::minutes kRefusedChannelRetry{5};  // A refusal usually needs a person.
+constexpr std::chrono::seconds kHeldChannelReview{1};
 
 // The workspace in which the channel is created.
 struct Destination {
@@ -30,14 +33,21 @@ struct Destination {
 void adopt_channel(const Handle& handle, const Destination& to, const nlohmann::json& channel) {
   const std::string id = string_at(channel, "id");
   if (is_slack_id(id) && move_incident(handle.context, handle.id, to.tenant(), id)) {
-    record_channel_info(handle, channel);
+    record_channel_info(handle.context, handle.id, channel);
   }
 }
 
 void give_up_channel(const Handle& handle, const ApiOutcome& outcome) {
   if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
   const std::string error = outcome.error.empty() ? "name_taken" : outcome.error.substr(0, 100);
-  handle.update_record([&](crdt::Edit& edit) { edit.write(kRefusedPath, error); });
+  handle.memory.refused_until = handle.context.now().steady + kRefusedChannelRetry;
+  handle.memory.name_taken = false;
+  handle.update_record([&](crdt::Edit& edit) {
+    if (read_field(edit.document(), kRefusedPath).value() == error) return;
+    edit.write(kRefusedPath, error);
+    handle.context.warn("cannot create a channel for the incident " + handle.id.name() + ": " +
+                        error);
+  });
 }
 
 // An organization-wide token needs to be told the workspace.
@@ -80,6 +90,7 @@ void propose_creator_check(Turn& turn, const ChannelRequest& request) {
     const auto member = users::finish_lookup(handle.context, query, outcome).membership;
     handle.memory.creator_checked =
         !member || !member->is_outsider({request.team, request.enterprise});
+    if (member) handle.memory.creator_workspace = member->workspace;
     if (handle.memory.creator_checked) return;
     give_up_channel(handle, {ApiVerdict::kRefused, "user_is_restricted"});
   };
@@ -125,13 +136,22 @@ std::string people_to_invite(const Turn& turn, const ChannelRequest& request) {
   };
   add(request.user);
   add(std::string(turn.incident.lead.value()));
-  for (const std::string& user : participants_of(turn.document, turn.incident)) add(user);
+  const auto others = request.is_private ? audience_of(turn.document, turn.incident, turn.notices)
+                                         : participants_of(turn.document, turn.incident);
+  for (const std::string& user : others) add(user);
   std::string list;
   for (const std::string& user : users) list.append(list.empty() ? "" : ",").append(user);
   return list;
 }
 
-void end_channel_request(const Handle& handle) {
+// The declarer's access must not lapse before Slack has listed the members.
+void end_channel_request(const Handle& handle, const ChannelRequest& request) {
+  if (request.is_private) {
+    handle.update_record([&](crdt::Edit& edit) {
+      if (!request.user.empty()) edit.write(member_path(request.user), "");
+      edit.write(kRecheckPath, "");
+    });
+  }
   handle.context.update(handle.id.incident_key(), handle.context.slack_time(),
                         [](crdt::Edit& edit) { edit.remove(kWantedPath); });
 }
@@ -139,9 +159,8 @@ void end_channel_request(const Handle& handle) {
 void propose_invitation(Turn& turn, const ChannelRequest& request) {
   const std::string users = people_to_invite(turn, request);
   if (users.empty()) return;
-  const auto on_result = [handle = turn.handle](const ApiOutcome& outcome) {
-    if (outcome.verdict == ApiVerdict::kDone || outcome.error == "already_in_channel")
-      end_channel_request(handle);
+  const auto on_result = [handle = turn.handle, request](const ApiOutcome& outcome) {
+    if (outcome.verdict == ApiVerdict::kDone) end_channel_request(handle, request);
   };
   // With "force", one user who cannot be invited does not keep the others out.
   turn.propose("invite", kInviteToChannel,
@@ -149,23 +168,59 @@ void propose_invitation(Turn& turn, const ChannelRequest& request) {
                 on_result});
 }
 
+void propose_next_step(Turn& turn, const ChannelRequest& request) {
+  if (request.user.empty() && turn.record.workspace.empty()) {
+    return propose_workspace_search(turn, request);
+  }
+  if (!request.user.empty() && !turn.handle.memory.creator_checked) {
+    return propose_creator_check(turn, request);
+  }
+  if (turn.handle.shared.waiting_channels.holds_back(turn.handle.id, turn.steady())) {
+    turn.reached(turn.steady() + kHeldChannelReview);
+    return;
+  }
+  // In an organization-wide installation, a mention or a button does not name the workspace.
+  const std::string& team =
+      request.team.empty() ? turn.handle.memory.creator_workspace : request.team;
+  const Destination to = request.user.empty()
+                             ? unpack<Destination>(turn.record.workspace)
+                             : Destination{turn.handle.id.installation, team, request.enterprise};
+  turn.handle.memory.name_taken ? propose_name_search(turn, request, to)
+                                : propose_creation(turn, request, to);
+}
+
+// An open incident waits for its channel however long that takes.
+bool still_wants_channel(const Turn& turn, const Field& wanted) {
+  if (wanted.shown == nullptr || turn.incident.channel) return false;
+  // A user is told about a refusal, and asked to create the channel.
+  if (!turn.record.refused.empty() && is_user_id(turn.incident.declared_by)) return false;
+  if (turn.incident.open() && !turn.incident.merged_into) return true;
+  return turn.record.refused.empty() && wanted.time() >= turn.now - kNoticeLifetime;
+}
+
 }  // namespace
 
 void plan_channel(Turn& turn) {
+  ChannelBacklog& waiting = turn.handle.shared.waiting_channels;
   const Field wanted = read_field(turn.document, kWantedPath);
-  if (wanted.shown == nullptr || wanted.time() < turn.now - kNoticeLifetime) return;
   const auto request = unpack<ChannelRequest>(wanted.value());
-  if (turn.incident.channel) return propose_invitation(turn, request);
-  if (!turn.record.refused.empty()) return;
-  if (request.user.empty() && turn.record.workspace.empty())
-    return propose_workspace_search(turn, request);
-  if (!request.user.empty() && !turn.handle.memory.creator_checked)
-    return propose_creator_check(turn, request);
-  const Destination to = request.user.empty() ? unpack<Destination>(turn.record.workspace)
-                                              : Destination{turn.handle.id.installation,
-                                                            request.team, request.enterprise};
-  turn.handle.memory.name_taken ? propose_name_search(turn, request, to)
-                                : propose_creation(turn, request, to);
+  if (!still_wants_channel(turn, wanted)) {
+    if (waiting.remove(turn.handle.id) && !turn.incident.channel && turn.record.refused.empty()) {
+      turn.handle.context.warn("the incident " + turn.handle.id.name() +
+                               " was closed before Slack created its channel, and gets none");
+    }
+    const bool recent =
+        read_field(turn.document, kAddressPath).time() >= turn.now - kNoticeLifetime;
+    if (wanted.shown != nullptr && turn.incident.channel && recent)
+      propose_invitation(turn, request);
+    return;
+  }
+  const std::size_t position = turn.incident.open()
+                                   ? turn.settings.severity_position(turn.incident.severity.value())
+                                   : SIZE_MAX;
+  waiting.add(turn.handle.id, position, wanted.time(), turn.record.refused, turn.steady());
+  turn.postponed = true;
+  if (turn.reached(turn.handle.memory.refused_until)) propose_next_step(turn, request);
 }
 
 }  // namespace slack::chat

@@ -22,7 +22,7 @@ using Batch = std::vector<const Notice*>;
 // Whether another attempt could not succeed either.
 bool is_undeliverable(const Delivery& delivery, const ApiOutcome& outcome) {
   if (outcome.verdict != ApiVerdict::kRefused || delivery.notices.empty()) return false;
-  return is_user_id(delivery.to) || outcome.error == "is_archived";
+  return is_user_id(delivery.to) || means_archived(outcome.error);
 }
 
 Delivery delivery_of(const Turn& turn, const std::string& to, const Batch& batch) {

@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "slack/chat/notify/channel_sweep.h"
 #include "slack/chat/notify/notices.h"
 #include "slack/chat/notify/watched.h"
 #include "slack/feature/timeline_key.h"
@@ -85,12 +86,15 @@ class NoticeFeature final : public Feature {
     const auto merge = [&](const std::string& channel) { merge_linked(context, channel); };
     keep_earliest(deadline, shared_->merges->run(merge));
     if (scanned_until_) keep_earliest(deadline, *scan_at_);
+    if (!sweep_) sweep_.emplace(context, *shared_);
+    keep_earliest(deadline, sweep_->tick());
     return deadline;
   }
 
   [[nodiscard]] Backlog backlog() const override {
     Backlog backlog;
     for (const auto& [id, item] : incidents_->items()) item.state.add_to(backlog);
+    backlog.channels = shared_->waiting_channels.status(context_->slack_time());
     return backlog;
   }
 
@@ -130,6 +134,7 @@ class NoticeFeature final : public Feature {
     const auto waits =
         incident.examine([this](const work::Lane& lane) { return incidents_->opens_at(lane); },
                          [this, id] { incidents_->wait_until(id, context_->now().steady); });
+    incidents_->set_priority(id, incident.priority());
     if (incident.calling()) return incidents_->wait_for_answer(id);
     if (waits.time) incidents_->wait_until(id, *waits.time);
     for (const work::Lane& lane : waits.lanes) incidents_->wait_in(id, lane, incident.queued_at());
@@ -157,6 +162,7 @@ class NoticeFeature final : public Feature {
   std::optional<work::Queue<ChannelId, WatchedIncident>> incidents_;
   std::optional<std::string> scanned_until_ = "";  // The last key read. Absent after the scan.
   std::optional<crdt::Instant> scan_at_;
+  std::optional<ChannelSweep> sweep_;
 };
 
 }  // namespace

@@ -1,32 +1,34 @@
 #include "slack/chat/notify/lookups.h"
 
-#include <nlohmann/json.hpp>
+#include <algorithm>
 
 #include "crdt/types/handled_set.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/model/audience.h"
-#include "slack/json/json_reader.h"
 #include "slack/users/lookup.h"
 
 namespace slack::chat {
 namespace {
 
-// Slack is asked again when the incident changes this long after the last answer. An event normally
-// reports that a channel has become private, but events can be lost.
-constexpr std::chrono::minutes kChannelFactsLast{10};
-
-bool is_final_answer(const ApiOutcome& outcome) {
-  return !outcome.transient() && outcome.verdict != ApiVerdict::kNoAccess;
+bool has_facts(const Incident& incident) {
+  return incident.channel && !incident.merged_into && !incident.direct && !incident.deleted;
 }
 
-void propose_channel_lookup(Turn& turn) {
-  const auto on_result = [handle = turn.handle, address = turn.address()](const auto& outcome) {
-    if (!is_final_answer(outcome)) return;
-    handle.shared.visibility.learn(address, handle.context.now().steady, outcome);
-    record_channel_info(handle, child(outcome.json(), "channel"));
+// A request's time can be ahead of this peer's clock, which must not cause endless lookups.
+crdt::WallTime last_change(const Turn& turn) {
+  return std::min(time_of(crdt::last_handled(turn.document)), turn.now);
+}
+
+void propose_member_lookup(Turn& turn) {
+  const auto prepare = [handle = turn.handle, channel = turn.address().channel] {
+    std::optional<MemberListing>& listing = handle.memory.member_listing;
+    if (!listing) listing.emplace(handle.context, handle.id, channel);
+    const auto on_result = [handle, &listing](const ApiOutcome& outcome) {
+      if (listing && !listing->take(handle.context, outcome)) listing.reset();
+    };
+    return std::optional(Call{listing->arguments(), on_result});
   };
-  turn.propose("channel lookup", kChannelInfo,
-               {json_text({{"channel", turn.address().channel}}), on_result});
+  turn.steps.push_back({"member lookup", {turn.address().installation, kChannelMembers}, prepare});
 }
 
 void propose_person_lookup(Turn& turn, const std::string& user) {
@@ -41,15 +43,20 @@ void propose_person_lookup(Turn& turn, const std::string& user) {
 
 }  // namespace
 
-void plan_lookups(Turn& turn) {
-  const Incident& incident = turn.incident;
-  if (!incident.declared || !incident.channel || incident.merged_into || incident.direct) return;
-  // A request's time can be ahead of this peer's clock, which must not cause endless lookups.
-  const crdt::WallTime changed = std::min(time_of(crdt::last_handled(turn.document)), turn.now);
-  if (turn.record.looked_up == crdt::WallTime{} ||
-      turn.record.looked_up + kChannelFactsLast < changed) {
+void plan_access_lookups(Turn& turn) {
+  if (!has_facts(turn.incident)) return;
+  if (turn.notices.winner(kRecheckPath) != nullptr) propose_member_lookup(turn);
+  const crdt::WallTime asked = turn.record.looked_up;
+  if (turn.incident.declared &&
+      (asked == crdt::WallTime{} || asked + kChannelFactsLast < last_change(turn))) {
     propose_channel_lookup(turn);
   }
+}
+
+void plan_name_lookups(Turn& turn) {
+  const Incident& incident = turn.incident;
+  if (!incident.declared || !has_facts(incident)) return;
+  const crdt::WallTime changed = last_change(turn);
   for (const std::string& user : participants_of(turn.document, incident)) {
     if (!is_user_id(user) || !is_slack_id(user)) continue;
     const auto person = users::find_person(turn.handle.context, user, turn.address().installation);

@@ -18,9 +18,8 @@ void use_message(const Handle& handle, const std::string& channel, const Tracked
                  const UserMessage& message, bool deleted) {
   FeatureContext& context = handle.context;
   if (!tracked.task_for.empty() && !deleted) {
-    const ClusterView cluster = context.cluster();
-    const Situation situation{handle.id, context.now().wall, cluster.letter, cluster.partitioned(),
-                              handle.shared.settings.get(context)};
+    const Situation situation =
+        situation_of(context, handle.id, handle.shared.settings.get(context));
     const RequestOrigin origin{crdt::request_id_of({"reaction", channel, message.ts}),
                                tracked.task_for, context.slack_time()};
     const auto refusal = commit_draft(context, situation, origin, [&](Draft& draft) {

@@ -4,6 +4,7 @@
 
 #include "slack/chat/notify/courier.h"
 #include "slack/inbound/slash_command.h"
+#include "slack/incident/model/audience.h"
 #include "slack/incident/view/narrate.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
@@ -140,6 +141,8 @@ bool write_for_user(MessageBuilder& out, const Turn& turn, const Activity& activ
       return false;
     }
     if (event.displaced != user || !event.field()) continue;
+    if (is_shut_out(turn.document, turn.incident, turn.notices, user))
+      return out.line("⚠️ One of your changes was replaced.");
     if (!write_collision(out, turn, {*event.field(), event.before, event.after, activity.actor})) {
       return false;
     }
@@ -154,9 +157,11 @@ std::optional<Activity> load_activity(FeatureContext& context, const crdt::Bytes
   return activity ? std::optional(*std::move(activity)) : std::nullopt;
 }
 
-// One owner can have been refused while another created the channel.
+// One owner can have been refused while another created the channel. Without a user to tell, Muster
+// keeps trying.
 bool lacks_channel_for_good(const Turn& turn) {
-  return !turn.record.refused.empty() && !turn.incident.channel;
+  return !turn.record.refused.empty() && !turn.incident.channel &&
+         (is_user_id(turn.incident.declared_by) || !turn.incident.open());
 }
 
 // Returns the notices that are delivered for good, as opposed to those of an intent.
@@ -195,7 +200,8 @@ void collect_activities(Turn& turn, std::vector<Notice>& notices) {
       return pending.request.high ^ notice_id({to});
     };
     std::erase_if(pending.audiences, [&](const std::string& to) {
-      return delivered.contains(id_for(to)) || (to.empty() && turn.incident.direct);
+      return delivered.contains(id_for(to)) ||
+             (to.empty() && (turn.incident.direct || turn.incident.deleted));
     });
     // The record is gone if the channel has been purged.
     const auto stored = turn.handle.context.record(entry->first);
@@ -208,7 +214,7 @@ void collect_activities(Turn& turn, std::vector<Notice>& notices) {
     if (!turn.incident.channel || !stored || !ready) continue;
     for (const std::string& to : pending.audiences) {
       if (turn.record.covered.contains(id_for(to))) continue;
-      const std::optional<bool> shown = to.empty() ? true : is_public(turn);
+      const std::optional<bool> shown = to.empty() ? true : is_public_to(turn, to);
       if (!shown) continue;
       const auto write = [&turn, &key, to, shown](MessageBuilder& out) {
         const auto activity = load_activity(turn.handle.context, key);
@@ -234,6 +240,7 @@ void collect_conflicts(Turn& turn, std::vector<Notice>& notices) {
     for (const crdt::Leaf* rival : conflict.field.rivals) {
       const std::string& author = rival->stamp.author;
       if (!is_user_id(author) || turn.document.winner(left_path(author)) != nullptr) continue;
+      if (is_shut_out(turn.document, turn.incident, turn.notices, author)) continue;
       const Collision collision{conflict.id, value_of(turn.document, conflict.id, *rival),
                                 value_of(turn.document, conflict.id, shown), shown.stamp.author,
                                 true};

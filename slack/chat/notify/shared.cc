@@ -53,4 +53,17 @@ void Visibility::learn(const ChannelId& channel, crdt::Instant now, const ApiOut
   known_[channel] = {is_public, now};
 }
 
+std::optional<bool> Outsiders::contains(const std::string& installation, const std::string& user,
+                                        crdt::Instant now) const {
+  const auto found = known_.find({installation, user});
+  if (found == known_.end() || found->second.second + kValidFor <= now) return std::nullopt;
+  return found->second.first;
+}
+
+void Outsiders::learn(const std::string& installation, const std::string& user, crdt::Instant now,
+                      bool is_outsider) {
+  std::erase_if(known_, [&](const auto& entry) { return entry.second.second + kValidFor <= now; });
+  known_[{installation, user}] = {is_outsider, now};
+}
+
 }  // namespace slack::chat

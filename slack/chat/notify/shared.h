@@ -5,8 +5,10 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "slack/chat/notify/channel_backlog.h"
 #include "slack/chat/scope.h"
 #include "slack/incident/fold/stats_source.h"
 #include "slack/incident/links/links.h"
@@ -51,11 +53,28 @@ class Visibility {
   std::map<ChannelId, std::pair<bool, crdt::Instant>> known_;
 };
 
+// Remembers for a short time which users Slack has said are guests or from another organization.
+class Outsiders {
+ public:
+  static constexpr std::chrono::minutes kValidFor{1};
+
+  // Returns nothing if Slack has to be asked.
+  [[nodiscard]] std::optional<bool> contains(const std::string& installation,
+                                             const std::string& user, crdt::Instant now) const;
+  void learn(const std::string& installation, const std::string& user, crdt::Instant now,
+             bool is_outsider);
+
+ private:
+  std::map<std::pair<std::string, std::string>, std::pair<bool, crdt::Instant>> known_;
+};
+
 struct Shared {
   bool calls_slack = false;  // Whether this peer runs the notice feature.
   SettingsCache settings;
   Directory directory;
   Visibility visibility;
+  Outsiders outsiders;
+  ChannelBacklog waiting_channels;
   std::optional<work::Queue<std::string>> merges;  // Channels. The notice feature runs it.
   StatsSource* stats = nullptr;  // Owned by the model feature, if this replica runs it.
 };

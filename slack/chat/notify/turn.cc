@@ -3,42 +3,48 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/incident/model/audience.h"
 #include "slack/json/json_reader.h"
+#include "slack/users/lookup.h"
 
 namespace slack::chat {
 
-void record_channel_info(const Handle& handle, const nlohmann::json& channel) {
-  constexpr std::size_t kChannelNameBytesMax = 320;  // Slack allows 80 characters.
-  const bool is_private = true_at(channel, "is_private") || true_at(channel, "is_mpim");
-  const bool is_public = child(channel, "is_private") == false && !is_private;
-  handle.update_record([&](crdt::Edit& edit) {
-    edit.write(kLookedUpPath, "");
-    if (is_private) edit.write(kPrivatePath, "");
-    const bool was_public = edit.document().winner(kPublicPath) != nullptr;
-    if (is_public != was_public) is_public ? edit.write(kPublicPath, "") : edit.remove(kPublicPath);
-  });
-  const std::string name = string_at(channel, "name").substr(0, kChannelNameBytesMax);
-  if (name.empty()) return;
-  handle.context.update(handle.id.incident_key(), handle.context.slack_time(),
-                        [&](crdt::Edit& edit) {
-                          // The incident may have been purged during the call.
-                          if (!read_incident(edit.document(), handle.id).declared) return;
-                          if (read_field(edit.document(), kChannelNamePath).value() != name)
-                            edit.write(kChannelNamePath, name);
-                        });
+void propose_channel_lookup(Turn& turn) {
+  if (std::ranges::count(turn.steps, "channel lookup", &Step::name) > 0) return;
+  const auto on_result = [handle = turn.handle, address = turn.address(),
+                          declared = turn.incident.declared](const ApiOutcome& outcome) {
+    handle.shared.visibility.learn(address, handle.context.now().steady, outcome);
+    // A channel that has only tasks never becomes public in the console.
+    if (declared || true_at(child(outcome.json(), "channel"), "is_private")) {
+      record_channel_lookup(handle.context, handle.id, outcome, LookupCause::kChange);
+    }
+  };
+  turn.propose("channel lookup", kChannelInfo,
+               {json_text({{"channel", turn.address().channel}}), on_result});
 }
 
 std::optional<bool> is_public(Turn& turn) {
   if (turn.incident.direct || turn.record.is_private || !turn.incident.channel) return false;
-  const ChannelId address = turn.address();
-  const auto known = turn.handle.shared.visibility.is_public(address, turn.steady());
-  if (known || std::ranges::count(turn.steps, "visibility", &Step::name) > 0) return known;
-  const auto learn = [handle = turn.handle, address](const ApiOutcome& outcome) {
-    handle.shared.visibility.learn(address, handle.context.now().steady, outcome);
-    if (!true_at(child(outcome.json(), "channel"), "is_private")) return;
-    handle.update_record([](crdt::Edit& edit) { edit.write(kPrivatePath, ""); });
+  const auto known = turn.handle.shared.visibility.is_public(turn.address(), turn.steady());
+  if (!known) propose_channel_lookup(turn);
+  return known;
+}
+
+std::optional<bool> is_public_to(Turn& turn, const std::string& user) {
+  const std::optional<bool> shown = is_public(turn);
+  if (shown != true || members_of(turn.document, turn.notices).contains(user)) return shown;
+  const users::Query query{turn.address().installation, user};
+  const auto known = turn.handle.shared.outsiders.contains(query.installation, user, turn.steady());
+  if (known) return !*known;
+  const auto on_result = [handle = turn.handle, query](const ApiOutcome& outcome) {
+    if (!is_final_answer(outcome)) return;
+    const auto member = users::finish_lookup(handle.context, query, outcome).membership;
+    // The installation is either a workspace or an organization.
+    const bool outsider = !member || member->is_outsider({query.installation, query.installation});
+    handle.shared.outsiders.learn(query.installation, query.user, handle.context.now().steady,
+                                  outsider);
   };
-  turn.propose("visibility", kChannelInfo, {json_text({{"channel", address.channel}}), learn});
+  turn.propose("guest check " + user, kUserInfo, {users::lookup_arguments(query), on_result});
   return std::nullopt;
 }
 

@@ -7,22 +7,24 @@
 #include <chrono>
 #include <functional>
 #include <map>
-#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "crdt/base/deadline.h"
+#include "slack/chat/notify/channel_facts.h"
 #include "slack/chat/notify/shared.h"
+#include "slack/feature/clock_error.h"
 #include "slack/incident/model/events.h"
 #include "slack/incident/model/notice_record.h"
 #include "slack/incident/view/message_builder.h"
 
 namespace slack::chat {
 
-// An event or a reminder that could not be delivered within this time is dropped.
-inline constexpr std::chrono::hours kNoticeLifetime{24};
+// An event or a reminder that could not be delivered within this time is dropped. It must not
+// exceed the 48 hours after which release 0.2.0 forgets a delivery.
+inline constexpr std::chrono::hours kNoticeLifetime = kClockErrorMax + std::chrono::hours(23);
 // Slack is assumed to execute a call within this time, or never.
 inline constexpr std::chrono::seconds kCallLifetime{30};
 
@@ -46,6 +48,9 @@ struct Memory {
   std::string summary_state = "unseen";  // The summary's stored value in the last turn.
   crdt::Instant summary_state_since;
   std::string channel_to_join;
+  std::optional<MemberListing> member_listing;
+  crdt::Instant refused_until = crdt::Instant::min();  // The next attempt to create the channel.
+  std::string creator_workspace;
   bool creator_checked = false;
   bool name_taken = false;
 };
@@ -78,7 +83,8 @@ struct Turn {
   Handle handle;
   const crdt::Document& document;
   const Incident& incident;
-  const NoticeRecord& record;
+  const crdt::Document& notices;
+  const NoticeRecord& record;  // Read from `notices`.
   const Settings& settings;
   crdt::WallTime now;
   std::vector<Step> steps{};
@@ -115,11 +121,14 @@ struct Notice {
   std::function<bool(MessageBuilder&)> write;  // Returns false if the message is full.
 };
 
-// Stores the privacy and the name in a "channel" object from Slack, which is null after a refusal.
-void record_channel_info(const Handle& handle, const nlohmann::json& channel);
+// Proposes to ask Slack about the incident's channel, unless that has been proposed.
+void propose_channel_lookup(Turn& turn);
 
 // Returns whether the incident's channel is public. If Slack has to be asked first, proposes that
 // and returns nothing.
 [[nodiscard]] std::optional<bool> is_public(Turn& turn);
+
+// Like is_public(), but a guest must also be known to be in the channel.
+[[nodiscard]] std::optional<bool> is_public_to(Turn& turn, const std::string& user);
 
 }  // namespace slack::chat

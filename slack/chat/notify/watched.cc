@@ -56,11 +56,14 @@ WatchedIncident::Waits WatchedIncident::examine(const work::LaneGate& opens_at,
   Turn turn{handle_,
             **document,
             incident,
+            *stored,
             record,
             handle_.shared.settings.get(context),
             context.slack_time()};
   react_to(turn);
 
+  plan_access_lookups(turn);
+  plan_channel(turn);
   std::vector<Notice> notices;
   collect_activities(turn, notices);
   if (!incident.merged_into) {
@@ -68,12 +71,11 @@ WatchedIncident::Waits WatchedIncident::examine(const work::LaneGate& opens_at,
     collect_obstacles(turn, notices);
     collect_reminders(turn, notices);
   }
-  plan_channel(turn);
   plan_searches(turn);
   plan_fetches(turn);
   plan_notices(turn, notices);
   plan_summary(turn);
-  plan_lookups(turn);
+  plan_name_lookups(turn);
 
   has_steps_ = turn.postponed || !turn.steps.empty() || !record.intents.empty() ||
                !memory_.activities.empty();
@@ -87,6 +89,8 @@ void WatchedIncident::react_to(const Turn& turn) {
     handle_.shared.directory.update(handle_.id, turn.document, turn.incident,
                                     turn.settings.statuses);
   }
+  const std::size_t position = turn.settings.severity_position(turn.incident.severity.value());
+  priority_ = turn.incident.resolved() ? work::Priority::kLow : work::urgency(position);
   if (turn.record.is_private) handle_.shared.visibility.forget(turn.address());
   const bool absent = !turn.record.absent_user.empty();
   if (std::exchange(was_absent_, absent) && !absent) failures_.clear();
@@ -126,6 +130,7 @@ void WatchedIncident::record_result(const std::string& step, const ApiOutcome& o
   if (outcome.verdict == ApiVerdict::kDone) failures_.erase(step);
   if (outcome.verdict == ApiVerdict::kDone || outcome.verdict == ApiVerdict::kRateLimited) return;
   const crdt::Instant now = handle_.context.now().steady;
+  handle_.shared.waiting_channels.note_failure(handle_.id, outcome, now);
   std::erase_if(failures_,
                 [&](const auto& old) { return old.second.retry_at + kReviewEvery < now; });
   Failure& failure = failures_[step];

@@ -34,6 +34,8 @@ class WatchedIncident {
   // Starts a call if one is due and possible. `on_done` runs after it. REQUIRES !calling().
   [[nodiscard]] Waits examine(const work::LaneGate& opens_at, const std::function<void()>& on_done);
   [[nodiscard]] bool calling() const { return calling_; }
+  // By severity, as of the last examination.
+  [[nodiscard]] work::Priority priority() const { return priority_; }
   // Its position in a lane: when it last had a turn at Slack.
   [[nodiscard]] crdt::Instant queued_at() const { return queued_at_; }
 
@@ -58,6 +60,7 @@ class WatchedIncident {
   std::map<std::string, Failure> failures_;  // By step name.
   std::uint64_t row_ = 0;                    // The newest log row, while its work is unfinished.
   crdt::Instant queued_at_ = handle_.context.now().steady;
+  work::Priority priority_ = work::Priority::kNormal;
   bool document_changed_ = true;
   bool calling_ = false;
   bool has_steps_ = false;

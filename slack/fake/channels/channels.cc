@@ -47,7 +47,7 @@ json Channels::call(crdt::WallTime now, const std::string& method, json argument
   if (posts && directory_.find(channel) == nullptr) channel = Directory::direct_channel(channel);
   const bool reads = method.starts_with("conversations.") || method == "reactions.get";
   if (const auto error = directory_.access_error(channel, !reads); !error.empty()) {
-    return refusal(error);
+    return refusal(error == "is_archived" && method == "chat.update" ? "is_inactive" : error);
   }
   if (posts || method == "chat.postEphemeral") return post(now, channel, arguments, !posts);
   if (method == "conversations.history") return history(channel, arguments);

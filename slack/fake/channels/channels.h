@@ -37,6 +37,7 @@ struct ChannelMessage {
   std::string subtype{};
   std::map<std::string, std::set<std::string>> reactions{};  // Users by emoji name.
   std::vector<SharedFile> files{};
+  std::string attachments{};  // A JSON array, or empty.
 
   bool operator==(const ChannelMessage&) const = default;
 };

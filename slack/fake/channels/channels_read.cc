@@ -75,6 +75,7 @@ json Channels::describe(const std::string& channel, const ChannelMessage& messag
   }
   if (!message.subtype.empty()) out["subtype"] = message.subtype;
   if (!message.blocks.empty()) out["blocks"] = json::parse(message.blocks);
+  if (!message.attachments.empty()) out["attachments"] = json::parse(message.attachments);
   if (!message.metadata.empty()) out["metadata"] = json::parse(message.metadata);
   if (message.pinned) out["pinned_to"] = {channel};
   if (message.edits > 0) out["edited"] = {{"user", message.user}, {"ts", message.edited_ts}};

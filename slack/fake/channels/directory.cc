@@ -78,9 +78,13 @@ const SlackChannel* Directory::named(std::string_view name) const {
 void Directory::change_id(const std::string& id, const std::string& new_id) {
   SlackChannel channel = at(id);
   channel.id = new_id;
+  erase(id);
+  add(std::move(channel));
+}
+
+void Directory::erase(const std::string& id) {
   former_ids_.insert(id);
   channels_.erase(id);
-  add(std::move(channel));
 }
 
 std::string_view Directory::access_error(const std::string& id, bool writes) {
@@ -99,12 +103,13 @@ std::optional<json> Directory::call(std::string_view method, const json& argumen
     return Answer(method == "users.conversations" ? list(arguments) : create(arguments));
   }
   if (method == "conversations.open") return Answer(open(arguments));
-  const bool reads = method == "conversations.info";
+  const bool reads = method == "conversations.info" || method == "conversations.members";
   if (!reads && method != "conversations.join" && method != "conversations.invite") {
     return std::nullopt;
   }
   SlackChannel* channel = find(string_at(arguments, "channel"));
   if (!is_visible_to_bot(channel)) return Answer(refusal("channel_not_found"));
+  if (method == "conversations.members") return Answer(members(*channel, arguments));
   if (reads) return Answer(json{{"ok", true}, {"channel", describe(*channel)}});
   if (channel->archived) return Answer(refusal("is_archived"));
   return Answer(method == "conversations.join" ? join(*channel) : invite(*channel, arguments));
@@ -192,6 +197,21 @@ json Directory::list(const json& arguments) const {
     page.back().erase("is_member");
   }
   return {{"ok", true}, {"channels", page}, {"response_metadata", {{"next_cursor", next}}}};
+}
+
+json Directory::members(const SlackChannel& channel, const json& arguments) const {
+  std::string from = string_at(arguments, "cursor");
+  if (!from.empty() && !from.starts_with(kChannelCursor)) return refusal("invalid_cursor");
+  from.erase(0, kChannelCursor.size());
+  std::set<std::string> all = channel.members;
+  if (channel.has_everyone) {
+    for (const auto& [id, user] : users_.all()) all.insert(id);
+  }
+  json page = json::array();
+  auto next = all.lower_bound(from);
+  while (next != all.end() && page.size() < page_size(arguments)) page.push_back(*next++);
+  const std::string cursor = next == all.end() ? "" : std::string(kChannelCursor) + *next;
+  return {{"ok", true}, {"members", page}, {"response_metadata", {{"next_cursor", cursor}}}};
 }
 
 json Directory::describe(const SlackChannel& channel) const {

@@ -50,12 +50,13 @@ class Directory {
   [[nodiscard]] const std::map<std::string, SlackChannel>& all() const { return channels_; }
   // The old id no longer exists afterwards.
   void change_id(const std::string& id, const std::string& new_id);
+  void erase(const std::string& id);
 
   // Returns Slack's error code if the bot cannot read the channel, or write to it. Empty otherwise.
   [[nodiscard]] std::string_view access_error(const std::string& id, bool writes);
 
-  // Answers users.conversations and conversations.create, .info, .invite, .join and .open. All act
-  // as the bot. Returns nothing for another method.
+  // Answers users.conversations and conversations.create, .info, .invite, .join, .members and
+  // .open. All act as the bot. Returns nothing for another method.
   [[nodiscard]] std::optional<nlohmann::json> call(std::string_view method,
                                                    const nlohmann::json& arguments);
 
@@ -67,6 +68,8 @@ class Directory {
   [[nodiscard]] nlohmann::json invite(SlackChannel& channel, const nlohmann::json& arguments);
   [[nodiscard]] nlohmann::json open(const nlohmann::json& arguments);
   [[nodiscard]] nlohmann::json list(const nlohmann::json& arguments) const;
+  [[nodiscard]] nlohmann::json members(const SlackChannel& channel,
+                                       const nlohmann::json& arguments) const;
   [[nodiscard]] nlohmann::json describe(const SlackChannel& channel) const;
 
   const SlackSetup& setup_;

@@ -64,6 +64,12 @@ std::string People::say(crdt::WallTime now, const std::string& channel, const st
   return message.ts;
 }
 
+std::string People::post(crdt::WallTime now, const std::string& channel, ChannelMessage message) {
+  const ChannelMessage& posted = channels_.append(now, channel, std::move(message));
+  report_message(now, channel, channels_.describe(channel, posted));
+  return posted.ts;
+}
+
 void People::edit(crdt::WallTime now, const std::string& channel, const std::string& ts,
                   const std::string& text) {
   ChannelMessage& message = message_at(channel, ts);
@@ -139,6 +145,33 @@ void People::invite_bot(crdt::WallTime now, const std::string& channel, const st
              {"channel_type", channel.substr(0, 1)}, {"team", setup_.team}, {"inviter", user}};
   if (!setup_.enterprise.empty()) event["enterprise"] = setup_.enterprise;
   events_.push(now, std::move(event));
+}
+
+void People::set_member(crdt::WallTime now, const std::string& channel, const std::string& user,
+                        bool is_member) {
+  std::set<std::string>& members = directory_.at(channel).members;
+  const bool changed = is_member ? members.insert(user).second : members.erase(user) > 0;
+  if (!changed || !bot_is_in(channel)) return;
+  events_.push(now, {{"type", is_member ? "member_joined_channel" : "member_left_channel"},
+                     {"user", user},
+                     {"channel", channel},
+                     {"channel_type", channel.substr(0, 1)},
+                     {"team", setup_.team}});
+}
+
+void People::archive(crdt::WallTime now, const std::string& channel, const std::string& user) {
+  SlackChannel& archived = directory_.at(channel);
+  archived.archived = true;
+  events_.push(now, {{"type", archived.is_private ? "group_archive" : "channel_archive"},
+                     {"channel", channel},
+                     {"user", user}});
+}
+
+void People::delete_channel(crdt::WallTime now, const std::string& channel) {
+  events_.push(now,
+               {{"type", directory_.at(channel).is_private ? "group_deleted" : "channel_deleted"},
+                {"channel", channel}});
+  directory_.erase(channel);
 }
 
 void People::convert_to_private(crdt::WallTime now, const std::string& channel,

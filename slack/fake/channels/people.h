@@ -20,6 +20,9 @@ class People {
   // message's ts.
   std::string say(crdt::WallTime now, const std::string& channel, const std::string& user,
                   const std::string& text, const std::string& thread_ts = {});
+  // Posts a message with blocks or attachments, as another app or a user who forwards one does.
+  // Queues `message`, and returns the ts.
+  std::string post(crdt::WallTime now, const std::string& channel, ChannelMessage message);
   // Queues message_changed, and also app_mention under the same condition as say().
   void edit(crdt::WallTime now, const std::string& channel, const std::string& ts,
             const std::string& text);
@@ -38,6 +41,12 @@ class People {
 
   // Queues member_joined_channel, unless the bot is already a member.
   void invite_bot(crdt::WallTime now, const std::string& channel, const std::string& user);
+  // Queues member_joined_channel or member_left_channel, unless nothing changes.
+  void set_member(crdt::WallTime now, const std::string& channel, const std::string& user,
+                  bool is_member);
+  // These queue channel_archive and channel_deleted, or their equivalents for a private channel.
+  void archive(crdt::WallTime now, const std::string& channel, const std::string& user);
+  void delete_channel(crdt::WallTime now, const std::string& channel);
   // Queues a message of subtype channel_convert_to_private. The members stay.
   void convert_to_private(crdt::WallTime now, const std::string& channel, const std::string& user);
   // Queues channel_id_changed. Members and messages move to the new id.

@@ -1,13 +1,26 @@
 #include "slack/incident/change/apply.h"
 
+#include <utility>
+
 #include "crdt/base/planted.h"
 #include "crdt/types/core_leaf.h"
 #include "crdt/types/handled_set.h"
 #include "slack/incident/change/lifecycle.h"
 #include "slack/incident/change/task_commands.h"
 #include "slack/incident/change/undo.h"
+#include "slack/incident/settings/store.h"
 
 namespace slack::incident {
+
+Situation situation_of(FeatureContext& context, ChannelId id, const Settings& settings) {
+  const ClusterView cluster = context.cluster();
+  return {.id = std::move(id),
+          .now = {context.cluster_time(), context.slack_time()},
+          .letter = cluster.letter,
+          .split = cluster.partitioned(),
+          .settings = settings,
+          .playbooks = [&context] { return read_playbooks(context); }};
+}
 
 bool apply_command(Draft& draft, const Command& command, std::size_t index) {
   if (const auto* add = std::get_if<Add>(&command)) {
@@ -58,6 +71,7 @@ void apply_field(Draft& draft, const SetField& set) {
   const std::string current = draft.value(id);
   const bool stale = set.shown && field.shown != nullptr &&
                      judge(draft.document(), id.path(), *set.shown) != Sight::kCurrent;
+  if (set.shown && !stale) draft.mark_as_seen(id);
   if (!stale || (current == set.value && !field.in_conflict())) {
     return change_field(draft, id, set.value);
   }

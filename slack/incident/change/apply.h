@@ -10,6 +10,10 @@
 
 namespace slack::incident {
 
+// Returns the situation of a request that this peer handles now. Its `history` is empty.
+[[nodiscard]] Situation situation_of(FeatureContext& context, ChannelId id,
+                                     const Settings& settings);
+
 // Returns false for a command that never changes anything. `index` is the command's position in its
 // request.
 bool apply_command(Draft& draft, const Command& command, std::size_t index = 0);

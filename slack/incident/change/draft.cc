@@ -7,6 +7,7 @@
 #include "crdt/base/planted.h"
 #include "slack/feature/field_write.h"
 #include "slack/incident/change/event_type.h"
+#include "slack/incident/model/alert_marks.h"
 #include "slack/outbound/mrkdwn.h"
 
 namespace slack::incident {
@@ -74,7 +75,8 @@ bool Draft::set(const FieldId& id, const std::string& value) {
   const Task* owner = id.task.empty() ? nullptr : task(id.task);
   const Field before = field(id);
   const std::string old_value = this->value(id);
-  const bool later = before.shown != nullptr && asked_later(*before.shown, edit_, situation_.now);
+  const bool later =
+      before.shown != nullptr && id != seen_ && asked_later(*before.shown, edit_, situation_.now);
   const bool settles = before.in_conflict() && !crdt::planted(crdt::Bug::kConflictStays);
   const bool repeats = id.kind == FieldKind::kUpdate;  // "No change yet" is a new update each time.
   if (old_value == value && (later || !(settles || repeats))) {
@@ -101,6 +103,9 @@ bool Draft::set(const FieldId& id, const std::string& value) {
     event.subject = id.path();
   }
   write(id, value);
+  if (event.type == EventType::kResolved || event.type == EventType::kWithdrawn) {
+    mark_alerts_seen(edit_);
+  }
   record(std::move(event));
   return true;
 }

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "crdt/document/edit.h"
+#include "slack/feature/field_write.h"
 #include "slack/incident/model/history.h"
 #include "slack/incident/model/press.h"
 #include "slack/incident/model/tasks.h"
@@ -25,8 +26,8 @@ inline constexpr std::chrono::seconds kCollisionWindow{60};
 
 // What a request depends on besides the document.
 struct Situation {
-  ChannelId id;        // The document's name.
-  crdt::WallTime now;  // This peer's clock.
+  ChannelId id;  // The document's name.
+  Clocks now;
   char letter = 'a';   // This peer's task-number suffix.
   bool split = false;  // Some peer is unreachable.
   const Settings& settings = Settings::standard();
@@ -95,6 +96,9 @@ class Draft {
   // Writes a field and records the event, unless the field has the value or a newer one. Returns
   // whether it wrote. REQUIRES that the field's task exists.
   bool set(const FieldId& id, const std::string& value);
+  // Declares that the sender has seen the field's current values, so that set() replaces them
+  // whatever their timestamps are.
+  void mark_as_seen(const FieldId& id) { seen_ = id; }
   // Returns false if it refused the draft. REQUIRES an id that no task has.
   bool add_task(const std::string& id, const std::string& markup, std::string_view playbook = {});
 
@@ -132,6 +136,7 @@ class Draft {
   std::vector<const Task*> added_;
   std::vector<Remark> remarks_;
   std::vector<std::string> shown_;
+  std::optional<FieldId> seen_;
   std::optional<Question> refusal_;
 };
 

@@ -15,6 +15,8 @@ struct StatsRequest {
   std::string installation;
   bool with_default = false;           // Also counts the incidents of kDefaultWorkspace.
   std::chrono::milliseconds patience;  // How long the source may wait for complete figures.
+  std::string user{};                  // Only the private incidents that this user may see count.
+  bool with_unknown = false;           // Also counts the incidents whose privacy is unknown.
 };
 
 struct StatsAnswer {

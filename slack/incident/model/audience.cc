@@ -1,10 +1,43 @@
 #include "slack/incident/model/audience.h"
 
+#include <algorithm>
+
+#include "crdt/base/planted.h"
+#include "crdt/document/path.h"
 #include "slack/feature/packed.h"
+#include "slack/inbound/slash_command.h"
 #include "slack/incident/model/notice_record.h"
 #include "slack/incident/model/tasks.h"
+#include "slack/incident/vocabulary/alert_source.h"
 
 namespace slack::incident {
+namespace {
+
+std::set<std::string> authors_of(const crdt::Document& document) {
+  std::set<std::string> authors;
+  for (const auto& [name, leaves] : document.groups()) {
+    for (const crdt::Leaf& leaf : leaves) authors.insert(leaf.stamp.author);
+  }
+  return authors;
+}
+
+std::set<std::string> holders_of(const crdt::Document& document, const Incident& incident) {
+  std::set<std::string> holders{std::string(incident.lead.value())};
+  for (const auto& [role, user] : incident.roles) holders.emplace(user);
+  const TaskList list = read_tasks(document);
+  for (const Task& task : list.tasks) {
+    if (task.removed && !crdt::planted(crdt::Bug::kRemovedTaskGrantsAccess)) continue;
+    for (std::string& user : task.assignees()) holders.insert(std::move(user));
+  }
+  holders.erase("");
+  return holders;
+}
+
+bool has_left(const crdt::Document& document, const std::string& user) {
+  return document.winner(left_path(user)) != nullptr;
+}
+
+}  // namespace
 
 Privacy privacy_of(const crdt::Document& document, const Incident& incident,
                    const crdt::Document& notices) {
@@ -12,7 +45,9 @@ Privacy privacy_of(const crdt::Document& document, const Incident& incident,
   if (notices.winner(kPublicPath) != nullptr) return Privacy::kPublic;
   const crdt::Leaf* wanted = document.winner(kWantedPath);
   if (wanted == nullptr) return Privacy::kUnknown;
-  return unpack<ChannelRequest>(wanted->value).is_private ? Privacy::kPrivate : Privacy::kPublic;
+  if (unpack<ChannelRequest>(wanted->value).is_private) return Privacy::kPrivate;
+  // The request can outlast Slack's refusal to describe the channel.
+  return notices.winner(kLookedUpPath) == nullptr ? Privacy::kPublic : Privacy::kUnknown;
 }
 
 Privacy privacy_of(FeatureContext& context, const ChannelId& id) {
@@ -29,19 +64,65 @@ Privacy privacy_of(FeatureContext& context, const ChannelId& id) {
 }
 
 std::set<std::string> participants_of(const crdt::Document& document, const Incident& incident) {
-  std::set<std::string> people{std::string(incident.lead.value())};
-  for (const auto& [role, user] : incident.roles) people.emplace(user);
-  for (const auto& [name, leaves] : document.groups()) {
-    for (const crdt::Leaf& leaf : leaves) people.insert(leaf.stamp.author);
-  }
-  const TaskList list = read_tasks(document);
-  for (const Task& task : list.tasks) {
-    for (std::string& user : task.assignees()) people.insert(std::move(user));
-  }
-  std::erase_if(people, [&](const std::string& user) {
-    return user.empty() || document.winner(left_path(user)) != nullptr;
-  });
+  std::set<std::string> people = authors_of(document);
+  people.merge(holders_of(document, incident));
+  std::erase_if(people, [&](const auto& user) { return user.empty() || has_left(document, user); });
   return people;
+}
+
+std::set<std::string> members_of(const crdt::Document& document, const crdt::Document& notices) {
+  std::set<std::string> members;
+  if (notices.winner(kMembersListedPath) == nullptr) {
+    members = authors_of(document);
+    std::erase_if(members, [&](const std::string& author) {
+      return !is_user_id(author) || document.winner(visitor_path(author)) != nullptr;
+    });
+  }
+  crdt::for_each_below(notices, kMemberPath,
+                       [&](const auto&, auto, std::string_view user) { members.emplace(user); });
+  std::erase_if(members, [&](const std::string& user) { return has_left(document, user); });
+  return members;
+}
+
+std::set<std::string> audience_of(const crdt::Document& document, const Incident& incident,
+                                  const crdt::Document& notices) {
+  std::set<std::string> audience = members_of(document, notices);
+  audience.merge(holders_of(document, incident));
+  const auto request = unpack<ChannelRequest>(read_field(document, kWantedPath).value());
+  if (!request.user.empty() && !has_left(document, request.user)) audience.insert(request.user);
+  // A token cannot join a channel.
+  for (const crdt::Leaf& leaf : document.at(FieldId{FieldKind::kDeclared}.path())) {
+    if (leaf.stamp.author.starts_with('@') && !is_alert_source(leaf.stamp.author)) {
+      audience.insert(leaf.stamp.author);
+    }
+  }
+  return audience;
+}
+
+bool is_shut_out(const crdt::Document& document, const Incident& incident,
+                 const crdt::Document& notices, const std::string& user) {
+  const bool known = notices.winner(kMembersListedPath) != nullptr || has_left(document, user) ||
+                     document.winner(visitor_path(user)) != nullptr;
+  return known && privacy_of(document, incident, notices) != Privacy::kPublic &&
+         !audience_of(document, incident, notices).contains(user);
+}
+
+std::string join_names(const std::set<std::string>& names) {
+  std::string joined;
+  for (const std::string& name : names) {
+    // Release 0.1.0 stored typed names as assignees.
+    if (name.find(' ') == std::string::npos) joined.append(name).append(" ");
+  }
+  return joined;
+}
+
+bool has_name(std::string_view joined, std::string_view name) {
+  while (!joined.empty()) {
+    const std::string_view one = joined.substr(0, joined.find(' '));
+    if (one == name) return true;
+    joined.remove_prefix(std::min(one.size() + 1, joined.size()));
+  }
+  return false;
 }
 
 }  // namespace slack::incident

@@ -3,6 +3,7 @@
 
 #include <set>
 #include <string>
+#include <string_view>
 
 #include "slack/feature/context.h"
 #include "slack/incident/model/incident.h"
@@ -21,9 +22,28 @@ enum class Privacy { kUnknown, kPublic, kPrivate };
 [[nodiscard]] Privacy privacy_of(FeatureContext& context, const ChannelId& id);
 
 // Returns the authors of the incident's present values, the holders of its roles and its assignees,
-// without those who have left its channel.
+// without those who have left its channel. This grants no access.
 [[nodiscard]] std::set<std::string> participants_of(const crdt::Document& document,
                                                     const Incident& incident);
+
+// Returns the known members of the incident's channel. Until Slack has listed them, they include
+// the users who have changed the incident from within the channel.
+[[nodiscard]] std::set<std::string> members_of(const crdt::Document& document,
+                                               const crdt::Document& notices);
+
+// Returns who may see the incident even if it is private: the members of its channel, those who now
+// hold one of its tasks or roles, the user who waits to be invited, and the token that declared it.
+[[nodiscard]] std::set<std::string> audience_of(const crdt::Document& document,
+                                                const Incident& incident,
+                                                const crdt::Document& notices);
+
+// Whether the user is known to have no access. It is false for a user who may be in the channel.
+[[nodiscard]] bool is_shut_out(const crdt::Document& document, const Incident& incident,
+                               const crdt::Document& notices, const std::string& user);
+
+// A set of names in one string, for stored rows. Each name is followed by a space.
+[[nodiscard]] std::string join_names(const std::set<std::string>& names);
+[[nodiscard]] bool has_name(std::string_view joined, std::string_view name);
 
 // Whether incidents of kDefaultWorkspace can only belong to one installation.
 [[nodiscard]] inline bool serves_one_workspace(const AppSettings& settings) {

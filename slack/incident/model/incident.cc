@@ -37,6 +37,7 @@ Incident read_incident(const crdt::Document& document, const ChannelId& id) {
   if (!incident.channel && !id.is_placeholder()) incident.channel = id;
   incident.direct = id.channel.starts_with('D') || document.winner(kDirectPath) != nullptr;
   incident.archived = document.winner(kArchivedPath) != nullptr;
+  incident.deleted = document.winner(kDeletedPath) != nullptr;
   incident.merged_into = ChannelId::from_name(read_field(document, kMergedPath).value());
   read_declaration(document, incident);
   if (!incident.declared) return incident;

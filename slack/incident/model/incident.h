@@ -2,14 +2,17 @@
 //
 // field.h lists the paths that users change. These say where the incident is:
 //
-//   c/address      "<installation>/<channel>", if that differs from the document's name
-//   c/archived     present while the channel is archived
-//   c/left/<user>  present if the user has left the channel
-//   c/direct       present if the channel is a group DM
-//   c/merged       the incident that has taken over this one's data (merge.h)
-//   c/from/<name>  an incident that was merged into this one
-//   i/channel      the name of the channel, as Slack last reported it
-//   i/wanted       a ChannelRequest, until the channel exists
+//   c/address         "<installation>/<channel>", if that differs from the document's name
+//   c/archived        present while the channel is archived
+//   c/deleted         present, beside c/archived, if the channel has been deleted
+//   c/left/<user>     present if the user has left the channel
+//   c/direct          present if the channel is a group DM
+//   c/merged          the incident that has taken over this one's data (merge.h)
+//   c/from/<name>     an incident that was merged into this one
+//   i/alert/<name>    see alert_marks.h
+//   i/visitor/<user>  present if the user has changed the incident from outside its channel
+//   i/channel         the name of the channel, as Slack last reported it
+//   i/wanted          a ChannelRequest, until the channel exists
 #pragma once
 
 #include <optional>
@@ -27,6 +30,7 @@ namespace slack::incident {
 inline constexpr std::string_view kAddressPath = "c/address";
 inline constexpr std::string_view kArchivedPath = "c/archived";
 inline constexpr std::string_view kChannelNamePath = "i/channel";
+inline constexpr std::string_view kDeletedPath = "c/deleted";
 inline constexpr std::string_view kDirectPath = "c/direct";
 inline constexpr std::string_view kMergedPath = "c/merged";
 inline constexpr std::string_view kSourcesPath = "c/from";
@@ -50,6 +54,7 @@ struct Incident {
   std::optional<ChannelId> channel;  // Absent until the channel is created.
   bool direct = false;               // The channel is a DM or a group DM.
   bool archived = false;
+  bool deleted = false;
   std::optional<ChannelId> merged_into;
 
   bool declared = false;
@@ -73,6 +78,10 @@ struct Incident {
 
 [[nodiscard]] inline std::string left_path(std::string_view user) {
   return "c/left/" + std::string(user);
+}
+
+[[nodiscard]] inline std::string visitor_path(std::string_view user) {
+  return "i/visitor/" + std::string(user);
 }
 
 // Returns the incidents that were merged into this one.

@@ -6,12 +6,16 @@
 //   summary/<channel>/<ts>   a summary in an announcements channel: the hash of what it shows
 //   private                  present if Slack said that the incident's channel is private
 //   public                   present if Slack said that it is public. The path above overrides it.
-//   looked_up                rewritten whenever Slack has been asked about the channel
+//   looked_up                rewritten when a change has made Muster ask Slack about the channel
+//   member/<user>            present if the user is in the channel, which is not known to be public
+//   members                  present once Slack has listed all members
+//   recheck                  present while Slack has to be asked for the members
 //   workspace                the Tenant that the default workspace turned out to be
 //   absent                   the app cannot join the channel: the user to tell
 //   refused                  Slack's error, if it would not create the incident's channel
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -29,9 +33,20 @@ namespace slack::incident {
 inline constexpr std::string_view kPrivatePath = "private";
 inline constexpr std::string_view kPublicPath = "public";
 inline constexpr std::string_view kLookedUpPath = "looked_up";
+inline constexpr std::string_view kMemberPath = "member";
+inline constexpr std::string_view kMembersListedPath = "members";
+inline constexpr std::string_view kRecheckPath = "recheck";
 inline constexpr std::string_view kWorkspacePath = "workspace";
 inline constexpr std::string_view kAbsentPath = "absent";
 inline constexpr std::string_view kRefusedPath = "refused";
+
+// Slack is asked about the channel again when the incident changes this long after `looked_up`. An
+// event normally reports that a channel has become private, but events can be lost.
+inline constexpr std::chrono::minutes kChannelFactsLast{1};
+
+[[nodiscard]] inline std::string member_path(std::string_view user) {
+  return std::string(kMemberPath).append("/").append(user);
+}
 
 using NoticeId = std::uint64_t;
 

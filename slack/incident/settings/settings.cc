@@ -142,6 +142,11 @@ std::string Settings::announcements_of(const std::string& installation) const {
   return found == announcements.end() ? "" : found->second;
 }
 
+std::size_t Settings::severity_position(std::string_view name) const {
+  const auto found = std::ranges::find(severities, name, &Severity::name);
+  return static_cast<std::size_t>(found - severities.begin());
+}
+
 std::string Settings::severity_label(std::string_view name) const {
   const auto found = std::ranges::find(severities, name, &Severity::name);
   if (found != severities.end()) return found->label;

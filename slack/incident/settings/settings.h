@@ -62,6 +62,8 @@ struct Settings {
   [[nodiscard]] std::string announcements_of(const std::string& installation) const;
   // Returns plain text. A severity that is no longer configured keeps a default label.
   [[nodiscard]] std::string severity_label(std::string_view name) const;
+  // Returns 0 for the most severe, and the number of severities for an empty or unknown name.
+  [[nodiscard]] std::size_t severity_position(std::string_view name) const;
 };
 
 struct PresetTask {

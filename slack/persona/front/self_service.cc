@@ -147,7 +147,11 @@ class Dialogue {
   }
 
   Outcome show(const nlohmann::json& view) {
-    if (!context_.settings().oauth()) return {.body = json_text(list_message(overview()))};
+    if (!context_.settings().oauth()) {
+      // Slack ignores the response to a press.
+      if (press_ != nullptr) return {.reply = plain_message(kNeedsOAuthText)};
+      return {.body = json_text(list_message(overview()))};
+    }
     const bool updates = press_ != nullptr && !press_->view_id.empty();
     nlohmann::json arguments = {{"view", view}};
     arguments[updates ? "view_id" : "trigger_id"] =

@@ -18,7 +18,7 @@ std::string_view state_text(const Overview& overview) {
     return "Muster is restoring your profile and deleting your data.";
   if (!overview.connected) {
     return overview.consent_link.empty()
-               ? "Personas are not available until your Muster operator sets up OAuth."
+               ? kNeedsOAuthText
                : "Pending: connect your profile so that Muster can change your name and picture.";
   }
   if (overview.user.mode == Mode::kPaused)
@@ -75,7 +75,7 @@ json list_message(const Overview& overview) {
   json buttons;
   json blocks = list_blocks(overview, "", kPairsPerMessage, buttons);
   buttons.push_back(action_button("Manage", "list"));
-  blocks.push_back(kit::actions(buttons));
+  if (state_text(overview) != kNeedsOAuthText) blocks.push_back(kit::actions(buttons));
   return {{"response_type", "ephemeral"}, {"text", state_text(overview)}, {"blocks", blocks}};
 }
 

@@ -8,6 +8,9 @@
 
 namespace slack::persona {
 
+inline constexpr std::string_view kNeedsOAuthText =
+    "Personas are not available until your Muster operator sets up OAuth.";
+
 // A button's action_id is this prefix and the text of a /persona command.
 inline constexpr std::string_view kActionPrefix = "persona:";
 

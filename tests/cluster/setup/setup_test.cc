@@ -103,9 +103,9 @@ TEST_F(SetupCommand, APublicUrlSelectsHttpAndSecretsAreCleaned) {
   // One later command adds personas, with the URL of the first run.
   const Words oauth{"--client-id", node::cli::kDemoClientId, "--client-secret-file", "-"};
   EXPECT_THAT(setup(oauth, "shhh\n").output, HasSubstr("the same value as the signing secret"));
-  EXPECT_THAT(setup(oauth, "wrong\n").output, HasSubstr("(bad_client_secret)"));
   EXPECT_FALSE(config().replica.app.oauth());
   const Ran added = setup(oauth, node::cli::kDemoClientSecret);
+  EXPECT_THAT(added.output, HasSubstr("only connecting a profile or installing the app confirms"));
   EXPECT_THAT(added.output, HasSubstr("https://muster.example.com/slack/oauth/callback"));
   EXPECT_EQ(config().replica.app.client_secret, node::cli::kDemoClientSecret);
 }

@@ -206,10 +206,16 @@ TEST_F(ReplicaRetention, AHorizonYoungerThanAnybodyMayAskForIsRefusedFromPushesA
   };
   cluster.set_ahead(2, 24h * 3650);
   cluster.pass(11min);  // Slack told it the time until then.
-  ASSERT_EQ(forget_all_at(2, 1), 200);
+  ASSERT_EQ(forget_all_at(2, 1), 400) << "both other peers tell it the time";
+  cluster.cut(1, 2);
+  cluster.pass(11min);
+  ASSERT_EQ(forget_all_at(2, 2), 200);
   cluster.pass(3s);
+  EXPECT_GT(status(0)["peers"][1]["lies"], 0) << "the push";
+  cluster.heal();
+  cluster.pass(1min);
   for (std::size_t node = 0; node < 2; ++node) {
-    EXPECT_EQ(status(node)["records"], 3) << "the push";
+    EXPECT_EQ(status(node)["records"], 3);
     EXPECT_FALSE(status(node)["retention"].contains("since"));
     EXPECT_GT(status(node)["peers"][1]["lies"], 0);
     EXPECT_THAT(status(node)["roster_refused"].dump(),

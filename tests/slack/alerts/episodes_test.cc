@@ -22,27 +22,31 @@ Episode episode_of(const std::string& slot, const std::vector<FiringId>& firings
   return episode;
 }
 
-TEST(AlertEpisodes, AClosedIncidentCoversWhatBeganBeforeItClosed) {
-  Episode episode = episode_of("a", {firing_at(10)}, minute(20));
-  EXPECT_TRUE(covers(episode, firing_at(10), false));
-  EXPECT_TRUE(covers(episode, firing_at(11), false)) << "the sender changed the start";
-  EXPECT_TRUE(covers(episode, firing_at(15, 2), true));
-  EXPECT_FALSE(covers(episode, firing_at(15, 2), false)) << "a silence has ended";
-  EXPECT_FALSE(covers(episode, firing_at(21), true));
-  episode.firings[firing_at(10)].end = minute(15);
-  EXPECT_FALSE(covers(episode, firing_at(19), true)) << "it fired again unseen";
-  episode.firings[firing_at(30, 3)] = {minute(19)};
-  EXPECT_TRUE(covers(episode, firing_at(30, 3), false)) << "the sender's clock is ahead";
+TEST(AlertEpisodes, AClosedIncidentCoversWhatItsResolverSawWhateverTheClocksSay) {
+  Episode episode =
+      episode_of("a", {firing_at(10), firing_at(12, 2), firing_at(30, 3)}, minute(20));
+  for (auto& [id, firing] : episode.firings) {
+    firing.demand.emplace();
+    episode.marks[id.text()] = id.fingerprint != 2;
+  }
+  EXPECT_TRUE(covers(episode, firing_at(10)));
+  EXPECT_TRUE(covers(episode, firing_at(30, 3))) << "the sender's clock is ahead";
+  EXPECT_FALSE(covers(episode, firing_at(12, 2))) << "another peer added it meanwhile";
+  EXPECT_TRUE(covers(episode, firing_at(11))) << "another replica of the sender has its own start";
+  EXPECT_FALSE(covers(episode, firing_at(15))) << "it fired again";
   episode.notes.insert("1");
-  EXPECT_TRUE(covers(episode, firing_at(15, 2), false)) << "it may be among the unlisted";
+  EXPECT_FALSE(covers(episode, firing_at(15, 4)));
+  episode.marks[firing_at(15, 4).text()] = true;
+  EXPECT_TRUE(covers(episode, firing_at(15, 4))) << "it was among the unlisted";
 }
 
-TEST(AlertEpisodes, ADeliveryIsLateOnlyWithinAnHourAndForAnAlertOfThatTime) {
-  const Episode episode = episode_of("a", {firing_at(100)}, minute(120));
-  EXPECT_TRUE(may_be_late(episode, firing_at(110), minute(179)));
-  EXPECT_FALSE(may_be_late(episode, firing_at(110), minute(181)));
-  EXPECT_TRUE(may_be_late(episode, firing_at(90), minute(125)));
-  EXPECT_FALSE(may_be_late(episode, firing_at(10), minute(125)));
+TEST(AlertEpisodes, AnIncidentOfAnOlderReleaseCoversWhatItListedBeforeItClosed) {
+  Episode episode = episode_of("a", {firing_at(10), firing_at(25, 3)}, minute(20));
+  EXPECT_TRUE(covers(episode, firing_at(10)));
+  EXPECT_FALSE(covers(episode, firing_at(25, 3)));
+  EXPECT_FALSE(covers(episode, firing_at(15, 2)));
+  episode.notes.insert("1");
+  EXPECT_TRUE(covers(episode, firing_at(15, 2))) << "it may be among the unlisted";
 }
 
 TEST(AlertEpisodes, AMergeHidesNoAlertThatBeganAfterAResolution) {

@@ -33,8 +33,8 @@ TEST(AlertPayload, ReadsEverySpellingOfOneTimeAsTheSameFiring) {
 
 TEST(AlertPayload, NamesTheCauseOfAnError) {
   const std::pair<std::string, std::string> cases[] = {
-      {"[]", "$: expected an object"},
-      {R"({"groupKey": "g"})", "$.alerts: expected an array"},
+      {"[]", "$: expected Alertmanager's or Grafana's format"},
+      {R"({"groupKey": "g"})", R"(with an "alerts" array)"},
       {R"({"alerts": []})", "$.groupKey"},
       {R"({"status": "ok", "alerts": []})", "$.status"},
       {body_with("1"), "$.alerts[0]: expected an object"},

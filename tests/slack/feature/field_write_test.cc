@@ -22,7 +22,7 @@ bool is_kept(Rank rank, seconds asked, seconds now) {
   CrdtPeer peer(0);
   peer.edit([&](Edit& edit) { edit.write_ranked("x", "theirs", rank, edit.stamp()); }, 1);
   const Edit edit(peer.document, crdt::ReplicaId{9}, {{2, 2}, "U2"}, rank_at(asked));
-  return slack::asked_later(*edit.document().winner("x"), edit, crdt::WallTime(now));
+  return slack::asked_later(*edit.document().winner("x"), edit, {crdt::WallTime(now)});
 }
 
 TEST(FieldWrite, KeepsWhatWasAskedForInALaterSecond) {
@@ -40,6 +40,12 @@ TEST(FieldWrite, ALateRetryBeatsNoLaterChangeOnAPeerWhoseClockIsSlow) {
 TEST(FieldWrite, ARankThatNoClockExplainsDoesNotLockTheField) {
   const seconds absurd = kNow + 2 * slack::kSignatureAgeMax + seconds(1);
   EXPECT_FALSE(is_kept(rank_at(absurd), kNow, kNow));
+}
+
+TEST(FieldWrite, APromptRequestReplacesAValueFromAFastClock) {
+  const Rank fast = rank_at(kNow + std::chrono::minutes(7));
+  EXPECT_FALSE(is_kept(fast, kNow - seconds(2), kNow));
+  EXPECT_TRUE(is_kept(fast, kNow - seconds(60), kNow)) << "a late retry cannot have seen it";
 }
 
 }  // namespace

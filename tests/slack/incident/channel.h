@@ -12,6 +12,7 @@
 
 #include "crdt/document/document.h"
 #include "crdt/document/edit.h"
+#include "crdt/types/handled_set.h"
 #include "slack/fake/chat_host.h"
 #include "slack/incident/model/tasks.h"
 
@@ -67,7 +68,9 @@ class Channel {
   slack::fake::Served type(const Typed& typed) {
     auto context = std::make_unique<TimelineContext>(timeline);
     context->self = self_;
-    context->clock.wall = crdt::WallTime(std::chrono::seconds(typed.at));
+    // A request that is older than what this peer has handled arrives late.
+    context->clock.wall = std::max(crdt::WallTime(std::chrono::seconds(typed.at)),
+                                   slack::incident::time_of(crdt::last_handled(document)));
     context->view = {.peers = split ? 2U : 1U, .letter = letter_};
     slack::fake::Served result =
         slack::fake::ChatHost(std::move(context)).serve(request_of(typed), document);

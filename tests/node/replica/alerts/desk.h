@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "slack/incident/model/history.h"
-#include "tests/node/replica/incident/team.h"
+#include "tests/node/replica/api/client.h"
 
 namespace tests::alerts {
 
@@ -33,7 +33,7 @@ struct SeenIncident {
   [[nodiscard]] std::ptrdiff_t mentions(const std::string& text) const;
 };
 
-class Desk : public incident::Team {
+class Desk : public api::ApiTeam {
  public:
   // An alert named HighErrorRate that begins now.
   [[nodiscard]] json alert(const std::string& instance, json labels = json::object()) const;

@@ -120,19 +120,17 @@ TEST(AlertIntake, TakesRulesFromAFileAndWarnsOfUnknownNames) {
   EXPECT_EQ(desk.only().severity, "3");
 }
 
-TEST(AlertIntake, OpensANewIncidentOnlyForAnAlertThatBeganAfterTheResolution) {
+TEST(AlertIntake, OpensANewIncidentOnlyForAnAlertThatTheResolverDidNotSee) {
   Desk desk;
   const json first = desk.alert("web-1");
-  const json delayed = desk.alert("web-2");
   desk.deliver({first});
   desk.command("resolve");
   EXPECT_EQ(desk.deliver({first}, 1), "repeated");
-  EXPECT_EQ(desk.deliver({first, delayed}, 2), "updated");
   EXPECT_TRUE(desk.only().resolved);
 
   const json later = desk.alert("web-3");
   EXPECT_EQ(desk.deliver({first, later}), "opened");
-  EXPECT_EQ(desk.deliver({first, delayed}, 1), "repeated");
+  EXPECT_EQ(desk.deliver({first}, 1), "repeated");
   const auto incidents = desk.incidents();
   ASSERT_THAT(incidents, SizeIs(2));
   EXPECT_THAT(incidents[1].timeline,
@@ -190,9 +188,9 @@ TEST(AlertIntake, CollectsAStormInOneSummaryIncident) {
   EXPECT_EQ(summary.mentions("vault"), 0);
 
   desk.cluster.pass(61s);
-  EXPECT_EQ(desk.deliver({alert}, 0, "g4"), "repeated");
+  EXPECT_EQ(desk.deliver({alert}, 0, "g4"), "opened");
   EXPECT_EQ(desk.deliver({secret}, 0, "vault"), "opened");
-  EXPECT_EQ(leaves_under(desk, "alert/opened"), 1U);
+  EXPECT_EQ(leaves_under(desk, "alert/opened"), 2U);
 }
 
 TEST(AlertIntake, StoresABoundedAmountForAnyNumberOfGroups) {

@@ -90,18 +90,6 @@ TEST(AlertPartition, ASideThatMissedAnEpisodeJoinsTheCurrentOne) {
   EXPECT_THAT(incidents[1].timeline, ElementsAre(HasSubstr("declared"), HasSubstr("as firing")));
 }
 
-TEST(AlertPartition, AnAlertAddedToAnIncidentResolvedElsewhereOpensANewOneWhenRepeated) {
-  Desk desk;
-  desk.deliver({desk.alert("web-1")});
-  desk.split_off(2);
-  desk.command("resolve");
-  const json later = desk.alert("web-2");
-  EXPECT_EQ(desk.deliver({later}, 2), "updated");
-  desk.rejoin();
-  EXPECT_EQ(desk.only().mentions("web-2"), 1);
-  EXPECT_EQ(desk.deliver({later}, 1), "opened");
-}
-
 TEST(AlertPartition, NotesAResolutionThatOnlyTheOtherSideReceived) {
   Desk desk;
   desk.split_off(2);

@@ -64,6 +64,7 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /api/v1/alerts/alertmanager", "ao"},
     {"POST /api/v1/alerts/grafana", "ao"},
     {"PUT /api/v1/alerts/grafana", "ao"},
+    {"POST /api/v1/alert-rules/test", "o"},
     {"GET /api/v1/changes", "rso"},
     {"GET /api/v1/people", "rso"},
     {"GET /api/v1/settings", "rso"},
@@ -166,9 +167,9 @@ TEST(ApiAccess, TheSlackListenerServesNoneOfIt) {
   }
 }
 
-TEST(ApiAccess, PrivateIncidentsAreOnlyForParticipants) {
+TEST(ApiAccess, PrivateIncidentsAreHiddenFromOutsiders) {
   ApiTeam team;
-  team.slack.directory().add({"C2", "secret", true, {slack::fake::kBotUserId, "U1", "U2"}});
+  team.slack.directory().add({"C2", "secret", true, {slack::fake::kBotUserId, "U1"}});
   team.ir("declare Public one");
   team.ir("declare Private one", "U1", 0, "C2");
   team.ir("add a task in a channel that was never declared", "U1", 0, "C3");
@@ -196,6 +197,7 @@ TEST(ApiAccess, PrivateIncidentsAreOnlyForParticipants) {
 
   team.write("PATCH", "/incidents/T1/C2", {{"lead", "U2"}}, {ann});
   EXPECT_EQ(team.read("/incidents/T1/C2", {bob})["private"], true);
+  team.slack.directory().add({"C1", "open", false, {slack::fake::kBotUserId, "U1"}});
   team.slack.people().convert_to_private(team.now(), "C1", "U1");
   team.run();
   EXPECT_THAT(team.titles("", {bob, 1}), ElementsAre("Private one"));

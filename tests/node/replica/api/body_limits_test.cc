@@ -15,7 +15,7 @@ struct RouteLimits : testing::Test {
   std::string refusal(const std::string& line, std::size_t length,
                       const std::string& authorization = kOperator, bool admin = true) const {
     node::HttpParser parser(SIZE_MAX, [&](const node::HttpRequest& head) {
-      return admin ? limits.on_admin(head, local) : limits.on_public(head);
+      return admin ? limits.on_admin(head, local, granted) : limits.on_public(head);
     });
     std::string head = line + " HTTP/1.1\r\nContent-Length: " + std::to_string(length) + "\r\n";
     if (!authorization.empty()) head += "Authorization: " + authorization + "\r\n";
@@ -33,6 +33,9 @@ struct RouteLimits : testing::Test {
   const std::vector<node::AdminToken> local = {
       {"operator", node::AdminRole::kOperator, node::hash_token(node::bearer_token(kOperator))},
       {"reader", node::AdminRole::kReader, node::hash_token(node::bearer_token(kReader))}};
+  const std::vector<node::AdminToken> granted = {
+      {"grafana", node::AdminRole::kAlerts, node::hash_token("grafana.0123")},
+      {"ann", node::AdminRole::kResponder, node::hash_token("ann.0123")}};
 };
 
 TEST_F(RouteLimits, EveryAdminRouteRefusesOneByteMoreThanItsListedLimit) {
@@ -45,7 +48,10 @@ TEST_F(RouteLimits, EveryAdminRouteRefusesOneByteMoreThanItsListedLimit) {
     const std::string line = std::string(method).append(" ").append(path);
     SCOPED_TRACE(line);
     const std::size_t limit = route.at("body_bytes_max");
-    EXPECT_LE(limit, path == "/import" ? 32U << 20 : 1U << 20);
+    EXPECT_LE(limit, (path == "/import"                     ? 32U
+                      : path.starts_with("/api/v1/alerts/") ? 16U
+                                                            : 1U)
+                         << 20);
     EXPECT_EQ(refusal(line, limit), "");
     const std::string message = refusal(line + "?a=b", limit + 1);
     EXPECT_THAT(message, HasSubstr("limit of " + std::to_string(limit) + " bytes"));
@@ -78,6 +84,15 @@ TEST_F(RouteLimits, OnlyTheLocalOperatorMaySendTheLargestBodies) {
     EXPECT_THAT(refusal("POST /import", (1 << 20) + 1, other), HasSubstr("operator.token"));
   }
   EXPECT_THAT(refusal("POST /onboard", (128 << 10) + 1, ""), HasSubstr("without a token"));
+}
+
+TEST_F(RouteLimits, OnlyATokenThatMayDeliverAlertsMaySendLargeOnes) {
+  const std::string line = "POST /api/v1/alerts/grafana";
+  EXPECT_EQ(refusal(line, 16 << 20, "Bearer grafana.0123"), "");
+  for (const char* other : {"Bearer ann.0123", "Bearer grafana.4567"}) {
+    EXPECT_THAT(refusal(line, (1 << 20) + 1, other), HasSubstr("may not deliver alerts"));
+  }
+  EXPECT_THAT(refusal("POST /import", 2 << 20, "Bearer grafana.0123"), HasSubstr("operator.token"));
 }
 
 TEST_F(RouteLimits, TheLargestValueFitsWithEveryCharacterEscaped) {

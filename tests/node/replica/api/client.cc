@@ -67,6 +67,19 @@ std::vector<std::string> ApiTeam::titles(const std::string& query, const Via& vi
   return found;
 }
 
+std::string ApiTeam::finding(const std::string& code, std::size_t peer) {
+  std::string text;
+  const json report = read("/cluster", {.peer = peer});
+  for (const json& one : report["findings"]) {
+    if (one["name"] == code) text += one.dump();
+  }
+  return text;
+}
+
+std::string ApiTeam::metrics(std::size_t peer) {
+  return cluster.ask(peer, ReplicaCluster::get("/metrics")).body;
+}
+
 std::string ApiTeam::grant(const std::string& name, const std::string& role) {
   const std::string token = node::draw_token(cluster.rng(), name);
   write("POST", "//admins/grant?wait=all",

@@ -43,6 +43,10 @@ class ApiTeam : public incident::Team {
   std::string declare(const json& body, const Via& via = {});
   [[nodiscard]] std::vector<std::string> titles(const std::string& query = "", const Via& via = {});
 
+  // The text and advice of what `muster doctor` finds under this code, or "".
+  [[nodiscard]] std::string finding(const std::string& code, std::size_t peer = 0);
+  [[nodiscard]] std::string metrics(std::size_t peer = 0);
+
   // Returns the Authorization header.
   std::string grant(const std::string& name, const std::string& role);
   // Types `/ir web` and returns the code in the link.

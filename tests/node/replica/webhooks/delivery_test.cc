@@ -124,6 +124,25 @@ TEST(Webhooks, StoreNothingWithoutEndpointsAndGiveANewOneNoHistory) {
   EXPECT_THAT(site.hook.accepted(), ElementsAre("task.added new", "task.finished new"));
 }
 
+TEST(Webhooks, APeerThatIsADayOffLosesNoEvent) {
+  for (const std::chrono::hours ahead : {24h, -24h}) {
+    for (std::size_t wrong = 0; wrong < 3; ++wrong) {
+      Site site({endpoint_named("hook", {"incident.declared"})});
+      site.hook.run(5s);
+      site.cluster.set_ahead(wrong, ahead);
+      for (std::size_t peer = 0; peer < 3; ++peer) {
+        node::HttpRequest request = ReplicaCluster::get("/api/v1/incidents");
+        request.method = "POST";
+        request.body = R"({"title": "Down"})";
+        request.uuid = {peer + 1, 1};
+        ASSERT_EQ(site.cluster.ask(peer, request).status / 100, 2);
+      }
+      site.hook.run(30s);
+      EXPECT_EQ(site.hook.accepted().size(), 3U) << wrong << " is ahead by " << ahead.count();
+    }
+  }
+}
+
 TEST(Webhooks, AnotherPeerRepeatsTheIdWhenTheOwnerDiesBeforeTheAnswer) {
   Site site;
   const std::size_t owner = site.find_owner();

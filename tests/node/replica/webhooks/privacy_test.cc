@@ -42,6 +42,16 @@ TEST(WebhookPrivacy, AChannelIsSentFromItsDeclarationUntilItBecomesPrivate) {
   EXPECT_EQ(world.hook.listing(0)[0]["waiting"], 0);
 }
 
+TEST(WebhookPrivacy, AChannelThatBecamePrivateWithoutAnEventIsNotSent) {
+  HookedWorld world;
+  world.ir("declare Down");
+  world.run(2min);
+  world.slack.directory().at("C1").is_private = true;
+  world.ir("add secret");
+  world.hook.run(70s);
+  EXPECT_THAT(world.hook.accepted(), ElementsAre("incident.declared"));
+}
+
 TEST(WebhookPrivacy, ANewPrivateIncidentReachesOnlyTheEndpointThatIncludesThem) {
   HookedWorld world;
   world.ir("declare --new --private Breach");
@@ -73,7 +83,7 @@ TEST(WebhookPrivacy, DeliveryGoesOnWhileSlackIsDown) {
   std::set<std::string> ids;
   for (std::size_t i = 1; i <= 20; ++i) {
     cluster->type(i % 3, "add task " + std::to_string(i));
-    hook.run(5s);
+    hook.run(6s);  // An event waits five seconds for Slack to confirm that the channel is public.
     for (const webhooks::Received& one : hook.requests) ids.insert(one.id);
     ASSERT_EQ(ids.size(), i);
   }

@@ -26,7 +26,7 @@ Outcome press_done(Channel& channel, const Seen& seen) {
   const SlashCommand sender = tests::request_of({"done", "U2", 1'000'500, "press"});
   const crdt::Rank time{sender.signed_at.time_since_epoch().count()};
   Outcome outcome =
-      change_outcome(sender, {{"T1", "C1"}, sender.signed_at},
+      change_outcome(sender, {{"T1", "C1"}, {sender.signed_at}},
                      {channel.document, {99}, {sender.id, "U2"}, time}, "done", [&](Draft& draft) {
                        apply_field(draft, {{FieldKind::kStatus, seen.task}, "done", seen.status});
                      });

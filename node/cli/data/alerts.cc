@@ -1,0 +1,144 @@
+#include "node/cli/data/alerts.h"
+
+#include <CLI/CLI.hpp>
+#include <iostream>
+#include <map>
+#include <memory>
+#include <vector>
+
+#include "node/cli/common/admin_client.h"
+#include "node/findings/fields.h"
+#include "node/os/clock.h"
+#include "node/os/named_file.h"
+#include "slack/json/json_file.h"
+#include "slack/json/json_reader.h"
+#include "slack/text/ascii.h"
+#include "slack/text/calendar.h"
+#include "slack/text/form.h"
+#include "slack/text/typed_text.h"
+
+namespace node::cli {
+namespace {
+
+struct AlertTestOptions {
+  AdminOptions admin;
+  std::vector<std::string> labels;
+  std::string file;
+  std::string source = "alertmanager";
+  std::string token;
+  bool json = false;
+};
+
+crdt::Result<nlohmann::json> delivery_of_labels(const std::vector<std::string>& words) {
+  nlohmann::json labels = nlohmann::json::object();
+  for (const std::string_view word : words) {
+    const std::size_t equals = word.find('=');
+    const std::string name(slack::trim(word.substr(0, equals)));
+    if (equals == std::string_view::npos || name.empty() || labels.contains(name)) {
+      return crdt::Error("expected each label once, as NAME=VALUE; found " +
+                         slack::quote_typed(word));
+    }
+    std::string_view value = slack::trim(word.substr(equals + 1));
+    if (value.size() >= 2 && value.front() == '"' && value.back() == '"') {
+      value = value.substr(1, value.size() - 2);
+    }
+    labels[name] = value;
+  }
+  nlohmann::json body{{"groupKey", "muster alerts test"}};
+  body["alerts"].push_back(
+      {{"labels", labels}, {"startsAt", slack::timestamp_text(read_clock().wall)}});
+  return {boost::system::in_place_value, std::move(body)};
+}
+
+crdt::Result<nlohmann::json> delivery_to_test(const AlertTestOptions& options) {
+  if (options.file.empty()) {
+    if (!options.labels.empty()) return delivery_of_labels(options.labels);
+    return crdt::Error("give labels such as severity=critical, or a webhook's body with --file");
+  }
+  const auto text = read_text_input(options.file);
+  if (!text) return text.error();
+  auto body = slack::parse_edited_file(*text);
+  if (!body) return crdt::Error(options.file + ": " + body.error().message);
+  return body;
+}
+
+void print_alert_plan(const nlohmann::json& alert) {
+  const auto line = [](const std::string& label, const std::string& value) {
+    if (!value.empty()) std::cout << "  " << label << ": " << value << "\n";
+  };
+  const auto rule = slack::number_at(alert, "rule");
+  std::cout << fields::text_at(alert, "name") << " (" << fields::text_at(alert, "status") << ")\n";
+  line("rule", rule ? "rules[" + std::to_string(*rule) + "]" : "none matches");
+  if (slack::true_at(alert, "ignore")) return line("ignored", "yes");
+  const std::string severity = fields::text_at(alert, "severity");
+  line("severity", severity.empty() ? "none" : severity);
+  line("channel", slack::true_at(alert, "private") ? "private" : "public");
+  for (const char* key : {"workspace", "lead", "playbook"}) line(key, fields::text_at(alert, key));
+  const nlohmann::json& roles = slack::child(alert, "roles");
+  for (const auto& role : roles.items()) {
+    line("role " + slack::escape_control(role.key()), fields::text_at(roles, role.key()));
+  }
+}
+
+std::string predicted_result(const nlohmann::json& plan) {
+  const std::string incident = fields::text_at(plan, "incident");
+  const std::map<std::string, std::string> results{
+      {"opened", "would open a new incident"},
+      {"updated", "would update the incident " + incident},
+      {"repeated", "would change nothing, because " + incident + " already has its alerts"},
+      {"capped", "would go to the summary of an alert storm"},
+      {"unmatched", "would only resolve alerts that no incident has"},
+      {"ignored", "would be ignored"}};
+  const auto found = results.find(fields::text_at(plan, "action"));
+  return found == results.end() ? fields::text_at(plan, "action") : found->second;
+}
+
+int run_alert_test(const AlertTestOptions& options) {
+  const auto body = delivery_to_test(options);  // Before the client takes the owner's rights.
+  if (!body) return failed(body.error(), kUnusable);
+  auto client = AdminClient::open(options.admin);
+  if (!client) return failed(client.error(), kUnusable);
+  const auto plan =
+      client->ask("POST",
+                  "/api/v1/alert-rules/test?" + slack::form_encode("source", options.source) + '&' +
+                      slack::form_encode("token", options.token),
+                  *body);
+  if (!plan) return failed(plan.error(), client->failure());
+  if (options.json) {
+    std::cout << slack::json_text(*plan) << "\n";
+    return kDone;
+  }
+  for (const nlohmann::json& alert : slack::child(*plan, "alerts")) print_alert_plan(alert);
+  std::cout << "Dry run: this delivery " << predicted_result(*plan) << ".\n";
+  return kDone;
+}
+
+}  // namespace
+
+void add_alerts(CLI::App& app, Action& action) {
+  const auto options = std::make_shared<AlertTestOptions>();
+  CLI::App* alerts =
+      app.add_subcommand("alerts", "Try the alert rules without opening an incident");
+  alerts->require_subcommand(1);
+  const std::string example =
+      "Examples:\n  muster alerts test alertname=DiskFull severity=critical team=db\n"
+      "  muster alerts test --file body.json --source grafana";
+  alerts->footer(example);
+  CLI::App* test =
+      alerts->add_subcommand("test", "Show which rule an alert would take, and what would happen");
+  CLI::Option* labels = test->add_option("labels", options->labels, "The labels, as NAME=VALUE");
+  test->add_option("--file", options->file, "A webhook's body, or - for standard input")
+      ->excludes(labels);
+  test->add_option("--source", options->source, "alertmanager (the default) or grafana");
+  test->add_option("--sender", options->token,
+                   "The name of the sender's token, to find the incidents that it has opened");
+  add_admin_options(*test, options->admin);
+  test->add_flag("--json", options->json, "Print the result as JSON");
+  test->footer("Nothing is stored.\n\n" + example);
+  test->callback([options, &action] {
+    require_peer(options->admin);
+    action = [options] { return run_alert_test(*options); };
+  });
+}
+
+}  // namespace node::cli

@@ -1,0 +1,72 @@
+#include "node/findings/alerts.h"
+
+#include <cstdint>
+#include <string>
+
+#include "node/core/display_text.h"
+#include "node/findings/fields.h"
+
+namespace node {
+namespace {
+
+// Senders try a refused delivery again within minutes.
+constexpr std::uint64_t kRefusalCurrentSeconds = 3'600;
+constexpr std::uint64_t kRefusalShownSeconds = 86'400;
+constexpr std::uint64_t kChannelWaitSecondsMax = 60;  // It normally takes two seconds.
+
+std::string delivery_advice(const std::string& cause) {
+  if (cause == "invalid_token" || cause == "wrong_role") {
+    return "Give the sender a token from `muster admins grant NAME --role alerts`, as a bearer "
+           "token";
+  }
+  if (cause == "wrong_route") {
+    return "POST to /api/v1/alerts/alertmanager or /api/v1/alerts/grafana";
+  }
+  if (cause == "too_large") return "Check the sender's token, and lower its maximum of alerts";
+  if (cause == "timeout") return "Check the network between the sender and this peer";
+  if (cause == "unavailable") return "Make sure that the sender also reaches other peers";
+  return "Use the sender's default body. Try a saved body with `muster alerts test --file`";
+}
+
+void add_refused_deliveries(const nlohmann::json& status, Findings& findings) {
+  for (const nlohmann::json& refusal : fields::child(status, "refused_alerts")) {
+    const std::uint64_t age = fields::count_at(refusal, "seconds_ago");
+    if (age > kRefusalShownSeconds) continue;
+    const std::string cause = fields::text_at(refusal, "cause");
+    const std::uint64_t count = fields::count_at(refusal, "count");
+    findings.push_back(
+        {"refused-alerts",
+         "This peer refused " + std::to_string(count) + (count == 1 ? " delivery" : " deliveries") +
+             " of alerts with the token " + fields::text_at(refusal, "token") + ", the last " +
+             fields::seconds_text(age) + " ago: " + fields::text_at(refusal, "error"),
+         delivery_advice(cause), age <= kRefusalCurrentSeconds && cause != "unavailable"});
+  }
+}
+
+void add_waiting_channels(const nlohmann::json& status, Findings& findings) {
+  const nlohmann::json& channels =
+      fields::child(fields::child(fields::child(status, "backlogs"), "notices"), "channels");
+  const std::uint64_t count = fields::count_at(channels, "waiting");
+  if (count == 0) return;
+  const std::uint64_t wait = fields::count_at(channels, "longest_wait_seconds");
+  const std::string error = fields::text_at(channels, "error");
+  findings.push_back(
+      {"waiting-channels",
+       plural(count, "incident") + (count == 1 ? " has" : " have") +
+           " no Slack channel yet. The longest wait is " + fields::seconds_text(wait) +
+           (error.empty() ? "" : ". The last error is: " + error),
+       "Check that Slack is up and lets the app create channels. Muster keeps trying, the most "
+       "severe first. Until then, use the console",
+       wait > kChannelWaitSecondsMax});
+}
+
+}  // namespace
+
+Findings check_alerts(const nlohmann::json& status) {
+  Findings findings;
+  add_refused_deliveries(status, findings);
+  add_waiting_channels(status, findings);
+  return findings;
+}
+
+}  // namespace node

@@ -1,0 +1,78 @@
+#include "node/state/alert_refusals.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/feature/route.h"
+#include "slack/json/json_reader.h"
+#include "slack/text/utf8.h"
+
+namespace node {
+namespace {
+
+constexpr std::size_t kRefusalErrorBytesMax = 400;  // An error can quote a key of the body.
+
+std::string_view refusal_cause(int status) {
+  switch (status) {
+    case 401:
+      return "invalid_token";
+    case 403:
+      return "wrong_role";
+    case 404:
+    case 405:
+      return "wrong_route";
+    case 408:
+      return "timeout";
+    case 413:
+    case 431:
+      return "too_large";
+    default:
+      return status < 500 ? "invalid_body" : "unavailable";
+  }
+}
+
+}  // namespace
+
+void AlertRefusals::watch(const HttpRequest& http) {
+  if (http.method == "GET" || !http.target.starts_with(slack::kAlertDeliveryPrefix)) return;
+  watched_.emplace(http.exchange, http.authorization);
+}
+
+void AlertRefusals::collect() {
+  if (watched_.empty()) return;
+  for (const HttpReply& reply : effects_.replies) {
+    const auto entry = watched_.extract(reply.exchange);
+    if (!entry || reply.status < 400) continue;
+    add({entry.mapped(), reply.status,
+         slack::string_at(slack::parse_json(reply.body).value_or(nullptr), "error")});
+  }
+}
+
+void AlertRefusals::add(const DeliveryRefused& refused) {
+  const std::string token = token_name(refused.authorization);
+  Entry& entry = entries_[{token, refusal_cause(refused.status)}];
+  entry = {entry.count + 1, now_.steady,
+           slack::to_valid_utf8(refused.error.substr(0, kRefusalErrorBytesMax))};
+  effects_.notices.push_back({Level::kWarning,
+                              {},
+                              "refused a delivery of alerts with the token " + token + " (HTTP " +
+                                  std::to_string(refused.status) + "): " + entry.error});
+}
+
+std::string AlertRefusals::token_name(const std::string& authorization) {
+  const std::string_view token = bearer_token(authorization);
+  if (token.empty()) return "(none)";
+  const std::string_view name = token.substr(0, token.rfind('.'));
+  return is_token_name_(name) ? std::string(name) : "(unknown)";
+}
+
+std::vector<AlertRefusal> AlertRefusals::status() const {
+  std::vector<AlertRefusal> all;
+  for (const auto& [key, entry] : entries_) {
+    all.push_back({key.first, key.second, entry.count,
+                   std::chrono::floor<std::chrono::seconds>(now_.steady - entry.last),
+                   entry.error});
+  }
+  return all;
+}
+
+}  // namespace node

@@ -1,0 +1,33 @@
+#include "slack/alerts/dry_run.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/alerts/wording.h"
+#include "slack/outbound/mrkdwn.h"
+
+namespace slack::alerts {
+
+nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
+  const auto text_or_null = [](const std::string& text) {
+    return text.empty() ? nlohmann::json() : nlohmann::json(text);
+  };
+  nlohmann::json alerts = nlohmann::json::array();
+  for (const Alert& alert : payload.alerts) {
+    const auto position = intake.rules.position_for(alert.labels);
+    const Rule& rule = intake.rules.rule_for(alert.labels);
+    const Severity* severity = severity_for(intake.recording.settings, rule, alert.labels);
+    alerts.push_back({{"name", plain_text(alert_name(alert))},
+                      {"status", alert.end ? "resolved" : "firing"},
+                      {"rule", position ? nlohmann::json(*position) : nlohmann::json()},
+                      {"ignore", rule.ignore},
+                      {"severity", text_or_null(severity == nullptr ? "" : severity->label)},
+                      {"lead", text_or_null(rule.lead)},
+                      {"roles", rule.roles},
+                      {"playbook", text_or_null(rule.playbook)},
+                      {"private", rule.is_private},
+                      {"workspace", rule.workspace}});
+  }
+  return alerts;
+}
+
+}  // namespace slack::alerts

@@ -1,0 +1,142 @@
+#include "slack/alerts/hooks.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "slack/alerts/rules.h"
+#include "slack/incident/hooks.h"
+#include "slack/json/json_reader.h"
+#include "slack/text/typed_text.h"
+
+namespace slack::alerts {
+namespace {
+
+struct RuleProblem {
+  std::string text;  // Starts with the JSON path.
+  bool refused = false;
+};
+
+std::string rule_path(std::size_t index) { return "$.rules[" + std::to_string(index) + ']'; }
+
+bool looks_like_regex(std::string_view pattern) {
+  const auto has = [&](std::string_view part) { return pattern.find(part) != pattern.npos; };
+  return pattern.find_first_of("^~!=") == 0 || pattern.ends_with('$') ||
+         pattern.find_first_of("|\\?") != pattern.npos || has(".+") || has(".*") ||
+         (has("[") && has("]")) || (has("{") && has("}"));
+}
+
+// "db.*" is also a reasonable way to match "db.example.com".
+bool may_be_glob(std::string pattern) {
+  std::erase(pattern, '.');
+  return !looks_like_regex(pattern);
+}
+
+// Whether `earlier` takes every alert that `later` matches. It can miss such a pair.
+bool shadows(const Rule& earlier, const Rule& later) {
+  return std::ranges::all_of(earlier.match, [&](const auto& condition) {
+    const auto other = later.match.find(condition.first);
+    return other != later.match.end() &&
+           std::ranges::all_of(other->second, [&](const std::string& value) {
+             return std::ranges::any_of(condition.second, [&](const std::string& pattern) {
+               return value.empty() ? pattern.empty() : matches_pattern(pattern, value);
+             });
+           });
+  });
+}
+
+// A private rule that never matches makes a public channel, so its mistakes are refused.
+void check_conditions(const Rule& rule, const std::string& path, std::vector<RuleProblem>& out) {
+  for (const auto& [label, patterns] : rule.match) {
+    const std::string where = std::string(path).append(".match.").append(label).append(": ");
+    if (label.empty() || label.find_first_of("=~!*|") != std::string::npos) {
+      out.push_back({where + "expected the plain name of a label", rule.is_private});
+    }
+    for (const std::string& pattern : patterns) {
+      if (!looks_like_regex(pattern)) continue;
+      std::string text = where;
+      text.append("\"").append(pattern).append(
+          R"(" looks like a regular expression, but only * is special here; write alternatives )"
+          R"(as a list, such as ["sec*", "trust"])");
+      out.push_back({std::move(text), rule.is_private && !may_be_glob(pattern)});
+    }
+  }
+}
+
+std::vector<RuleProblem> find_rule_problems(std::string_view json) {
+  const auto parsed = parse_rules(json);
+  if (!parsed) return {{parsed.error().message, true}};
+  const nlohmann::json stored = parse_json(json).value_or(nullptr);
+  const std::vector<Rule>& rules = parsed->rules;
+  std::vector<RuleProblem> problems;
+  for (std::size_t i = 0; i < rules.size(); ++i) {
+    const std::string path = rule_path(i);
+    const nlohmann::json* match = member(stored.at("rules").at(i), "match");
+    if (match != nullptr && match->is_null()) {
+      problems.push_back(
+          {path + ".match: expected labels, found null; leave it out to take every alert", true});
+    } else if (rules[i].ignore && rules[i].match.empty()) {
+      problems.push_back({path + ": this rule ignores every alert that no earlier rule takes"});
+    }
+    check_conditions(rules[i], path, problems);
+    for (std::size_t earlier = 0; earlier < i; ++earlier) {
+      if (!shadows(rules[earlier], rules[i])) continue;
+      problems.push_back({path + ": this rule never applies, because rules[" +
+                          std::to_string(earlier) + "] takes its alerts first"});
+      break;
+    }
+  }
+  return problems;
+}
+
+crdt::Result<void> validate_rules(std::string_view, std::string_view json) {
+  for (const RuleProblem& problem : find_rule_problems(json)) {
+    if (problem.refused) return crdt::Error(escape_control(problem.text));
+  }
+  return {};
+}
+
+// An alert opens its incident even if the rule's severity or playbook does not exist.
+void review_rules(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  const auto in_section = [](const std::string& path) { return "$.alerts" + path.substr(1); };
+  for (const RuleProblem& problem : find_rule_problems(preview.value(kRulesKey))) {
+    warnings.push_back(in_section(problem.text));
+  }
+  const auto settings = parse_settings(preview.value(kSettingsKey));
+  const auto rules = parse_rules(preview.value(kRulesKey));
+  for (std::size_t i = 0; settings && rules && i < rules->rules.size(); ++i) {
+    const Rule& rule = rules->rules[i];
+    const std::string path = in_section(rule_path(i));
+    warn_unless_severity(*settings, path + ".severity", rule.severity, warnings);
+    const std::string key = std::string(kPlaybookKeyPrefix) + rule.playbook;
+    if (rule.playbook.empty() || preview.value(key) != "null") continue;
+    warnings.push_back(path + ".playbook: there is no playbook \"" + rule.playbook + '"');
+  }
+}
+
+// Release 0.2.0 has accepted what is refused now.
+Findings check_stored_rules(const nlohmann::json& response) {
+  Findings findings;
+  for (const nlohmann::json& entry : child(response, "keys")) {
+    if (string_at(entry, "key") != kRulesKey) continue;
+    for (const RuleProblem& problem : find_rule_problems(json_text(child(entry, "value")))) {
+      findings.push_back({"broken-alert-rule",
+                          "In the key incident/alerts, " + escape_control(problem.text),
+                          "Correct the rule with `muster apply`, and try it with `muster alerts "
+                          "test`",
+                          problem.refused});
+    }
+  }
+  return findings;
+}
+
+}  // namespace
+
+Hooks alert_hooks() {
+  return {.shared_keys = {{.key = kRulesKey,
+                           .validate = validate_rules,
+                           .section = "alerts",
+                           .review = review_rules}},
+          .health_checks = {{"/config?prefix=incident/alerts", check_stored_rules}}};
+}
+
+}  // namespace slack::alerts
