@@ -8,6 +8,7 @@
 #include "simulation/core/node_clock.h"
 #include "slack/alerts/recorder.h"
 #include "slack/feature/timeline_key.h"
+#include "slack/incident/model/alert_marks.h"
 #include "slack/incident/model/history.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/tasks.h"
@@ -24,7 +25,8 @@ std::string text_between(const std::string& text, std::string_view before, char 
 }
 
 // The workload puts the firing's name in the label "instance", and the group's in the title.
-void read_alert_history(const slack::incident::History& history, AlertIncident& out) {
+void read_alert_history(const slack::incident::History& history,
+                        const slack::incident::AlertMarks& marks, AlertIncident& out) {
   using slack::incident::EventType;
   std::map<std::string, std::string> names;  // By the events' subject.
   std::vector<std::string> ended;
@@ -35,11 +37,14 @@ void read_alert_history(const slack::incident::History& history, AlertIncident& 
       } else if (event.type == EventType::kResolved) {
         const std::int64_t second = (activity.time - kRunBegins) / 1s;
         out.first_resolved = std::min(out.first_resolved.value_or(second), second);
+        ++out.resolutions;
       } else if (event.type == EventType::kAlertFired) {
         const std::string name = event.after.substr(0, event.after.find('\n'));
         const std::string group = text_between(name, "(", ')');
         names[event.subject] = group.empty() ? text_between(name, " on ", ' ') : group;
         out.fired.insert(names[event.subject]);
+        const auto mark = marks.find(event.subject);
+        if (mark == marks.end() || !mark->second) out.unseen.insert(names[event.subject]);
       } else if (event.type == EventType::kAlertResolved) {
         ended.push_back(event.subject);
       }
@@ -54,6 +59,7 @@ AlertIncident read_alert_incident(crdt::Repository& repository,
   const slack::incident::Incident incident = read_incident(document, id);
   AlertIncident out{.names = {}, .group = {}, .title = std::string(incident.title.value())};
   out.resolved = incident.resolved();
+  out.severity = incident.severity.value();
   out.title_conflicts_with_alert = std::ranges::any_of(incident.title.rivals, [](const auto* leaf) {
     return slack::incident::is_alert_source(leaf->stamp.author);
   });
@@ -69,25 +75,21 @@ AlertIncident read_alert_incident(crdt::Repository& repository,
                                               });
     if (!read) throw std::runtime_error(read.error().message);
   }
-  read_alert_history(slack::incident::to_history(records), out);
+  read_alert_history(slack::incident::to_history(records),
+                     slack::incident::read_alert_marks(document), out);
   const slack::incident::TaskList list = slack::incident::read_tasks(document);
   for (const slack::incident::Task& task : list.tasks) out.tasks.insert(task.markup());
   return out;
 }
 
-// Whether `later` has an alert that the people who resolved `earlier` may not have meant: one that
-// began afterwards, or that fired again. In a partition, the other side can add that to `earlier`.
+// Whether `later` has an alert that `earlier` did not show when it was resolved. After a second
+// resolution, the marks no longer say what the first one saw.
 bool follows_resolution(const AlertIncident& later, const AlertIncident& earlier) {
   if (!earlier.first_resolved) return false;
-  return std::ranges::any_of(later.fired, [&](const std::string& firing) {
-    const std::size_t at = firing.find('@') + 1;
-    const auto start = crdt::number_in<std::int64_t>(firing.substr(at));
-    const bool again = std::ranges::any_of(earlier.ended, [&](const std::string& other) {
-      return other.starts_with(firing.substr(0, at)) &&
-             crdt::number_in<std::int64_t>(other.substr(at)) < start;
-    });
-    return again || start >= earlier.first_resolved;
-  });
+  return earlier.resolutions > 1 ||
+         std::ranges::any_of(later.fired, [&](const std::string& firing) {
+           return !earlier.fired.contains(firing) || earlier.unseen.contains(firing);
+         });
 }
 
 bool is_same_episode(const AlertIncident& a, const AlertIncident& b) {
@@ -171,7 +173,35 @@ std::optional<Failure> check_acknowledged_step(const AcknowledgedAlertStep& done
                  done.incident + ": " + words_of(step)};
 }
 
+// Returns the names of the firings and the summarized groups that a resolver may have seen.
+std::set<std::string> names_shown(const std::vector<AlertIncident>& incidents,
+                                  const std::vector<AlertResolution>& resolutions) {
+  std::set<std::string> shown;
+  for (const AlertResolution& resolution : resolutions) {
+    for (const AlertIncident& incident : incidents) {
+      if (!incident.resolved || !incident.names.contains(resolution.incident)) continue;
+      const auto& names = resolution.shown ? *resolution.shown : incident.fired;
+      shown.insert(names.begin(), names.end());
+    }
+  }
+  return shown;
+}
+
+// Whether a resolver saw the alert under an earlier start, and no peer has recorded that it ended.
+bool was_shown_unended(const std::string& name, const std::set<std::string>& shown,
+                       const std::vector<AlertIncident>& incidents) {
+  const std::string instance = name.substr(0, name.find('@') + 1);
+  return std::ranges::any_of(shown, [&](const std::string& other) {
+    const auto has_ended = [&](const AlertIncident& one) { return one.ended.contains(other); };
+    return other.starts_with(instance) && std::ranges::none_of(incidents, has_ended);
+  });
+}
+
 }  // namespace
+
+int severity_of(const PlannedAlert& alert) {
+  return alert.instance.ends_with('2') ? 1 : alert.instance.ends_with('1') ? 2 : 3;
+}
 
 std::string firing_name(const std::string& group, const PlannedAlert& alert) {
   return group + '/' + alert.instance + '@' + std::to_string(alert.start);
@@ -206,6 +236,43 @@ std::optional<Failure> check_alert_incidents(const std::vector<AlertIncident>& i
   }
   for (const AcknowledgedAlertStep& done : acknowledged) {
     if (auto failure = check_acknowledged_step(done, incidents, remembered)) return failure;
+  }
+  return std::nullopt;
+}
+
+std::optional<Failure> check_firing_alerts(const std::vector<AlertIncident>& incidents,
+                                           const std::vector<AcknowledgedAlertStep>& acknowledged,
+                                           const std::vector<AlertResolution>& resolutions,
+                                           bool clocks_jump) {
+  constexpr Time kEndOfRun = 24h * 365;
+  const std::size_t remembered = slack::alerts::kEpisodesKept - (clocks_jump ? 1 : 0);
+  std::map<std::string, std::pair<std::string, int>> firing;  // The group and the severity.
+  std::set<std::string> settled = names_shown(incidents, resolutions);
+  const std::set<std::string> shown = settled;
+  for (const AlertIncident& incident : incidents) {
+    if (!incident.group.empty()) settled.insert(incident.ended.begin(), incident.ended.end());
+  }
+  for (const AcknowledgedAlertStep& done : acknowledged) {
+    if (done.step.action != AlertAction::kDeliver) continue;
+    for (const PlannedAlert& alert :
+         parse_planned_alerts(done.step.text).value_or(std::vector<PlannedAlert>())) {
+      const std::string name = firing_name(done.step.group, alert);
+      if (alert.end) settled.insert(name);
+      firing[name] = {done.step.group, severity_of(alert)};
+    }
+  }
+  for (const auto& entry : firing) {
+    const std::string& name = entry.first;
+    const std::string& group = entry.second.first;
+    if (settled.contains(name) || shown.contains(group)) continue;
+    const auto accounts_for_it = [&](const AlertIncident& incident) {
+      if (!incident.fired.contains(name) && !incident.fired.contains(group)) return false;
+      if (incident.resolved) return may_be_forgotten(incident, incidents, kEndOfRun, remembered);
+      return crdt::number_in<int>(incident.severity).value_or(9) <= entry.second.second;
+    };
+    if (std::ranges::any_of(incidents, accounts_for_it)) continue;
+    if (was_shown_unended(name, shown, incidents)) continue;
+    return Failure{"safety", "a firing alert is on an open incident of its severity", name};
   }
   return std::nullopt;
 }

@@ -1,10 +1,12 @@
 // Checks the incidents that alerts have opened against what the peers acknowledged.
 //
 // 1. A group has at most one open incident. Two incidents share an alert only if one has an alert
-//    that began after the other was resolved, or that fired again.
+//    that the other did not show when it was resolved.
 // 2. An acknowledged alert is on a timeline, or its group is in a storm's summary. So is its
 //    resolution, unless the group has five newer incidents (four in a run with clock jumps).
 // 3. Nothing appears twice in an incident, and no alert undoes what people have set.
+// 4. An alert that still fires is on an open incident of at least its severity, unless an incident
+//    showed it to the person who resolved it.
 #pragma once
 
 #include <map>
@@ -30,6 +32,16 @@ struct AlertIncident {
   std::multiset<std::string> fired{};            // In a summary, the names of groups.
   std::multiset<std::string> ended{};
   std::multiset<std::string> tasks{};
+  std::set<std::string> unseen{};  // Those of `fired` whose mark no resolution has set.
+  std::size_t resolutions = 0;
+  std::string severity{};
+};
+
+// A request to resolve an incident, whether or not it took effect.
+struct AlertResolution {
+  std::string incident;
+  // What its timeline had on the peer that answered. Absent if that is unknown.
+  std::optional<std::multiset<std::string>> shown{};
 };
 
 // A step that a peer answered with success, and the incident that it concerned.
@@ -40,6 +52,9 @@ struct AcknowledgedAlertStep {
 
 [[nodiscard]] std::string firing_name(const std::string& group, const PlannedAlert& alert);
 
+// Returns 1 for the most severe. The instances web0, web1 and web2 have the severities 3, 2 and 1.
+[[nodiscard]] int severity_of(const PlannedAlert& alert);
+
 // Throws if the store cannot be read.
 [[nodiscard]] std::vector<AlertIncident> read_alert_incidents(node::Store& store);
 
@@ -47,5 +62,11 @@ struct AcknowledgedAlertStep {
 [[nodiscard]] std::optional<Failure> check_alert_incidents(
     const std::vector<AlertIncident>& incidents,
     const std::vector<AcknowledgedAlertStep>& acknowledged, bool clocks_jump = false);
+
+// Checks rule 4.
+[[nodiscard]] std::optional<Failure> check_firing_alerts(
+    const std::vector<AlertIncident>& incidents,
+    const std::vector<AcknowledgedAlertStep>& acknowledged,
+    const std::vector<AlertResolution>& resolutions, bool clocks_jump = false);
 
 }  // namespace simulation

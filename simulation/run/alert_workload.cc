@@ -1,6 +1,7 @@
 #include "simulation/run/alert_workload.h"
 
 #include <algorithm>
+#include <exception>
 
 #include "slack/json/json_reader.h"
 #include "slack/text/calendar.h"
@@ -14,7 +15,7 @@ constexpr Duration kAlertsSettle = 1min;
 
 // A limit that some runs reach, and no reminders, which would keep the cluster from becoming quiet.
 constexpr std::string_view kAlertConfig = R"({
-  "alerts": {"storm": {"max_incidents": 4, "minutes": 1}},
+  "alerts": {"storm": {"max_incidents": 3, "minutes": 1}},
   "settings": {"reminders":
       {"no_lead_minutes": 0, "overdue_update_minutes": 0, "stale_task_minutes": 0}}})";
 
@@ -26,12 +27,14 @@ nlohmann::json delivery_body(const AlertStep& step) {
   nlohmann::json alerts = nlohmann::json::array();
   for (const PlannedAlert& alert :
        parse_planned_alerts(step.text).value_or(std::vector<PlannedAlert>())) {
-    alerts.push_back(
-        {{"status", alert.end ? "resolved" : "firing"},
-         {"labels", {{"alertname", "Alert"}, {"instance", firing_name(step.group, alert)}}},
-         {"fingerprint", alert.instance},
-         {"startsAt", time_at(alert.start)},
-         {"endsAt", time_at(alert.end.value_or(0))}});
+    alerts.push_back({{"status", alert.end ? "resolved" : "firing"},
+                      {"labels",
+                       {{"alertname", "Alert"},
+                        {"instance", firing_name(step.group, alert)},
+                        {"severity", std::to_string(severity_of(alert))}}},
+                      {"fingerprint", alert.instance},
+                      {"startsAt", time_at(alert.start)},
+                      {"endsAt", time_at(alert.end.value_or(0))}});
   }
   return {{"groupKey", step.group}, {"groupLabels", {{"group", step.group}}}, {"alerts", alerts}};
 }
@@ -76,7 +79,9 @@ void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
   const std::string incident =
       delivers ? "" : targets_.try_emplace(step.text, newest_[step.group]).first->second;
   if (!delivers && incident.empty()) return;
-  const auto on_answer = [this, &step, attempt, delivers, incident](const auto& answer) {
+  const NodeIndex peer = cluster_.balance(step.peers[attempt]);
+  const auto on_answer = [this, &step, attempt, delivers, incident, peer](const auto& answer) {
+    if (step.action == AlertAction::kResolve) note_resolution(incident, peer, answer.status);
     // A peer does not find an incident that has not reached it yet.
     if (answer.status == 0 || answer.status == 503 || (answer.status == 404 && !delivers)) {
       if (attempt + 1 == step.peers.size()) return;
@@ -91,7 +96,20 @@ void AlertWorkload::perform(const AlertStep& step, std::size_t attempt) {
     const std::string named = slack::string_at(answer.body, "incident");
     if (delivers && !named.empty()) newest_[step.group] = named;
   };
-  operators_.ask(cluster_.balance(step.peers[attempt]), alert_question(step, incident), on_answer);
+  operators_.ask(peer, alert_question(step, incident), on_answer);
+}
+
+void AlertWorkload::note_resolution(const std::string& incident, NodeIndex peer, int status) {
+  if (status == 404) return;
+  AlertResolution& resolution = resolutions_.emplace_back(AlertResolution{incident});
+  if (status != 200 || !cluster_.running(peer)) return;
+  try {
+    for (const AlertIncident& stored : read_alert_incidents(cluster_.store(peer))) {
+      if (stored.names.contains(incident)) resolution.shown = stored.fired;
+    }
+  } catch (const std::exception&) {
+    cluster_.store(peer).abort();  // It is corrupt, so what it showed is unknown.
+  }
 }
 
 void AlertWorkload::audit(const HealedCluster& healed) {
@@ -101,8 +119,9 @@ void AlertWorkload::audit(const HealedCluster& healed) {
   const bool clocks_jump = std::ranges::any_of(plan_.faults, [](const Fault& fault) {
     return fault.kind == FaultKind::kClockStep || fault.kind == FaultKind::kFarClock;
   });
-  auto failure = check_alert_incidents(read_alert_incidents(cluster_.store(healed.peers.front())),
-                                       acknowledged_, clocks_jump);
+  const auto incidents = read_alert_incidents(cluster_.store(healed.peers.front()));
+  auto failure = check_alert_incidents(incidents, acknowledged_, clocks_jump);
+  if (!failure) failure = check_firing_alerts(incidents, acknowledged_, resolutions_, clocks_jump);
   if (!failure) return;
   failure->at = scheduler_.now();
   verdict_.fail(*std::move(failure));

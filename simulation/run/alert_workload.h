@@ -29,6 +29,7 @@ class AlertWorkload final : public Workload {
  private:
   void configure(NodeIndex peer);
   void perform(const AlertStep& step, std::size_t attempt);
+  void note_resolution(const std::string& incident, NodeIndex peer, int status);
 
   const Plan& plan_;
   Cluster& cluster_;
@@ -38,6 +39,7 @@ class AlertWorkload final : public Workload {
   std::map<std::string, std::string> newest_;   // By group: the incident of its last delivery.
   std::map<std::string, std::string> targets_;  // By idempotency key: the incident.
   std::vector<AcknowledgedAlertStep> acknowledged_;
+  std::vector<AlertResolution> resolutions_;
   SignInWorkload sign_ins_{plan_.options, scheduler_, verdict_, operators_};
 };
 

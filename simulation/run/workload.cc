@@ -5,6 +5,7 @@
 
 #include "simulation/incident/audit.h"
 #include "simulation/incident/webhook_checks.h"
+#include "simulation/run/access_workload.h"
 #include "simulation/run/alert_workload.h"
 #include "simulation/run/model_workload.h"
 #include "simulation/run/persona_audit.h"
@@ -77,6 +78,7 @@ std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& con
   std::vector<std::unique_ptr<Workload>> all;
   all.push_back(std::make_unique<AlertWorkload>(context.plan, context.cluster, context.scheduler,
                                                 context.verdict, context.operators));
+  all.push_back(std::make_unique<AccessWorkload>(context));
   all.push_back(std::make_unique<ModelWorkload>(context.plan, context.cluster, context.scheduler,
                                                 context.coverage, context.verdict,
                                                 context.operators));

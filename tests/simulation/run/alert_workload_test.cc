@@ -164,5 +164,20 @@ TEST(AlertChecks, NoticeEachKindOfViolation) {
   EXPECT_EQ(verdict(second, AlertAction::kAdd, "k"), "a repeated request takes effect once");
 }
 
+TEST(AlertChecks, RequireAnOpenIncidentOfTheSeverityUnlessTheResolverSawTheAlert) {
+  AlertIncident incident{.names = {"a"}, .group = "g", .fired = {"g/web2@5"}, .severity = "1"};
+  const auto fails = [&](const std::vector<AlertResolution>& resolutions) {
+    const AlertStep delivery{AlertAction::kDeliver, 5s, "g", {0}, "web2@5"};
+    return check_firing_alerts({incident}, {{delivery, ""}}, resolutions).has_value();
+  };
+  EXPECT_FALSE(fails({}));
+  incident.severity = "3";
+  EXPECT_TRUE(fails({}));
+  incident.resolved = true;
+  incident.first_resolved = 10;
+  EXPECT_TRUE(fails({{"a", std::multiset<std::string>{"g/web0@4"}}}));
+  EXPECT_FALSE(fails({{"a", incident.fired}}));
+}
+
 }  // namespace
 }  // namespace simulation

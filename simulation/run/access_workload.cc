@@ -1,0 +1,202 @@
+#include "simulation/run/access_workload.h"
+
+#include <array>
+#include <memory>
+#include <nlohmann/json.hpp>
+
+#include "simulation/core/node_clock.h"
+#include "simulation/incident/slack_requests.h"
+#include "slack/chat/notify/channel_sweep.h"
+#include "slack/json/json_reader.h"
+
+namespace simulation {
+namespace {
+
+constexpr const char* kPrivateChannel = "CIPRIVATE";
+constexpr const char* kTurningChannel = "CITURNS";
+constexpr const char* kDeclarer = "UA0";
+constexpr std::array kAccessUsers{"UA1", "UA2", "UA3", "UA4"};
+constexpr Duration kAccessStepEvery = 8s;
+constexpr Duration kAccessAnswerWait = 5s;
+// Two rounds of the sweep, with time for the open incidents of alerts, and the longest backoff.
+constexpr Duration kAccessSettles = 2 * slack::chat::ChannelSweep::kOpenEvery + 2min;
+
+std::string incident_path(const std::string& channel) { return "/api/v1/incidents/T1/" + channel; }
+
+}  // namespace
+
+void AccessWorkload::schedule() {
+  const Options& options = context_.plan.options;
+  if (options.alerts == 0) return;
+  slack::fake::SlackWebApi& slack = context_.cluster.api().slack();
+  slack.users().add({kDeclarer});
+  for (const char* user : kAccessUsers) slack.users().add({user});
+  for (const std::string channel : {kPrivateChannel, kTurningChannel}) {
+    slack.directory().add({.id = channel,
+                           .is_private = channel == kPrivateChannel,
+                           .members = {slack::fake::kBotUserId, kDeclarer}});
+    context_.scheduler.at(2s, [this, channel] { declare(channel); });
+  }
+  context_.scheduler.at(dice_.between(0us, options.length), [this, &slack] {
+    slack.people().convert_to_private(now(), kTurningChannel, kDeclarer);
+    deliver_some_events();
+  });
+  for (Time at = 3s; at < options.length; at += dice_.exponential(kAccessStepEvery)) {
+    context_.scheduler.at(at, [this] { act(); });
+  }
+}
+
+NodeIndex AccessWorkload::any_peer() {
+  return context_.cluster.balance(dice_.below(context_.plan.options.nodes));
+}
+
+crdt::WallTime AccessWorkload::now() const { return kRunBegins + context_.scheduler.now(); }
+
+void AccessWorkload::fail(std::string kind, std::string property, std::string detail) {
+  context_.verdict.fail(
+      {std::move(kind), std::move(property), std::move(detail), context_.scheduler.now()});
+}
+
+void AccessWorkload::send(const std::string& body, NodeIndex peer, const OnBody& on_reply) {
+  const slack::fake::SignedRequest sent = signer_.sign_body(body, now());
+  context_.oracle.sent(request_id_in(body), std::stoll(sent.timestamp));
+  context_.cluster.request(peer, http_request_of(sent), [on_reply](const auto& reply) {
+    if (on_reply) on_reply(reply && reply->status == 200 ? reply->body : "");
+  });
+}
+
+void AccessWorkload::declare(const std::string& channel) {
+  slack::fake::Client& client = context_.cluster.api().slack().client();
+  send(client.command(now(), kDeclarer, "/ir declare Secret", channel), any_peer(),
+       [this, channel](const std::string& reply) {
+         const bool refused = reply.empty() || slack::fake::SlackWorkspace::judge(200, reply) ==
+                                                   slack::fake::Answer::kRefused;
+         if (!refused || context_.scheduler.now() >= context_.plan.options.length) return;
+         context_.scheduler.after(kAccessStepEvery, [this, channel] { declare(channel); });
+       });
+}
+
+void AccessWorkload::deliver_some_events() {
+  for (const auto& event : context_.cluster.api().slack().events().take()) {
+    if (dice_.chance(1, 3)) continue;
+    const Duration delay = dice_.chance(1, 4) ? dice_.between(0us, 30s) : 0us;
+    context_.scheduler.after(delay, [this, body = event.body] { send(body, any_peer()); });
+  }
+}
+
+void AccessWorkload::act() {
+  const std::string channel = dice_.chance(2, 3) ? kPrivateChannel : kTurningChannel;
+  const std::string user = kAccessUsers.at(dice_.below(kAccessUsers.size()));
+  const std::uint64_t choice = dice_.below(10);
+  if (choice >= 7) return probe(user);
+  if (channel == kPrivateChannel) ever_belonged_.insert(user);
+  if (choice >= 3) return change_holders(channel, user, choice - 3);
+  slack::fake::SlackWebApi& slack = context_.cluster.api().slack();
+  slack.people().set_member(now(), channel, user, !slack.directory().at(channel).contains(user));
+  deliver_some_events();
+}
+
+// A task is removed again, or its assignment undone, through any peer.
+void AccessWorkload::change_holders(const std::string& channel, const std::string& user,
+                                    std::uint64_t choice) {
+  const std::string path = incident_path(channel);
+  if (choice == 0) {
+    return context_.operators.ask(any_peer(), {"PATCH", path, {{"lead", user}}},
+                                  [](const auto&) {});
+  }
+  const auto take_back = [this, path, user, choice](const Operators::Answer& answer) {
+    const std::string id = slack::string_at(slack::child(answer.body, "task"), "id");
+    if (id.empty() || dice_.chance(1, 6)) return;
+    Operators::Question question{"DELETE", path + "/tasks/" + id, {}};
+    if (choice == 1) question = {"PATCH", question.target, {{"unassign", {user}}}};
+    context_.scheduler.after(dice_.exponential(kAccessStepEvery), [this, question] {
+      context_.operators.ask(any_peer(), question, [](const auto&) {});
+    });
+  };
+  context_.operators.ask(
+      any_peer(), {"POST", path + "/tasks", {{"text", "Look"}, {"assignees", {user}}}}, take_back);
+}
+
+void AccessWorkload::sign_in(const std::string& user, NodeIndex peer) {
+  const auto open_link = [this, user, peer](const std::string& reply) {
+    constexpr std::string_view kBeforeLink = "/ui/#/link/";
+    const std::size_t at = reply.find(kBeforeLink);
+    if (at == std::string::npos) return;
+    const std::size_t start = at + kBeforeLink.size();
+    const std::string link = reply.substr(start, reply.find('|', start) - start);
+    context_.operators.ask(peer, {"POST", "/api/v1/session", {{"link", link}}},
+                           [this, user](const Operators::Answer& answer) {
+                             if (answer.status == 200) cookies_[user] = answer.cookie;
+                           });
+  };
+  send(context_.cluster.api().slack().client().command(now(), user, "/ir web", "CILOBBY"), peer,
+       open_link);
+}
+
+void AccessWorkload::probe(const std::string& user) {
+  Operators::Question question{"GET", incident_path(kPrivateChannel), {}, kReaderToken};
+  const bool signed_in = cookies_.contains(user);
+  if (signed_in) question.cookie = cookies_.at(user);
+  if (!signed_in) sign_in(user, any_peer());
+  context_.operators.ask(any_peer(), question, [this, user, signed_in](const auto& answer) {
+    if (answer.status != 200 || (signed_in && ever_belonged_.contains(user))) return;
+    fail("safety", "a private incident is hidden from outsiders", signed_in ? user : "a reader");
+  });
+}
+
+std::optional<std::set<std::string>> AccessWorkload::expected_audience(
+    const std::string& channel, const HealedCluster& healed) {
+  const auto incident = std::make_shared<Operators::Answer>();
+  context_.operators.ask(healed.peers.front(), {"GET", incident_path(channel), {}},
+                         [incident](const Operators::Answer& answer) { *incident = answer; });
+  healed.pass(kAccessAnswerWait);
+  if (incident->status != 200) return std::nullopt;
+  std::set<std::string> audience = context_.cluster.api().slack().directory().at(channel).members;
+  audience.insert(slack::string_at(slack::child(incident->body, "lead"), "id"));
+  for (const nlohmann::json& task : slack::child(incident->body, "tasks")) {
+    if (slack::true_at(task, "removed")) continue;
+    for (const nlohmann::json& person : slack::child(task, "assignees")) {
+      audience.insert(slack::string_at(person, "id"));
+    }
+  }
+  return audience;
+}
+
+void AccessWorkload::check_audience(const std::string& channel, const HealedCluster& healed) {
+  const auto audience = expected_audience(channel, healed);
+  if (!audience) return;
+  std::map<std::string, std::string> askers = cookies_;
+  askers["a reader"] = "";
+  for (const NodeIndex peer : healed.peers) {
+    for (const auto& [user, cookie] : askers) {
+      const int expected = audience->contains(user) ? 200 : 404;
+      const std::string who =
+          std::string(user).append(" in ").append(channel).append(" on ") + letter_of(peer);
+      context_.operators.ask(peer,
+                             {.method = "GET",
+                              .target = incident_path(channel),
+                              .token = kReaderToken,
+                              .cookie = cookie},
+                             [this, who, expected](const Operators::Answer& answer) {
+                               if (answer.status == expected) return;
+                               fail("safety", "a private incident is for its members and holders",
+                                    who + " gets " + std::to_string(answer.status));
+                             });
+    }
+  }
+  healed.pass(kAccessAnswerWait);
+}
+
+void AccessWorkload::audit(const HealedCluster& healed) {
+  if (context_.plan.options.alerts == 0) return;
+  healed.pass(kAccessSettles);
+  cookies_.clear();
+  for (const char* user : kAccessUsers) sign_in(user, healed.peers.front());
+  healed.pass(kAccessAnswerWait);
+  if (cookies_.size() < kAccessUsers.size()) {
+    return fail("liveness", "after healing users can sign in", "a link from /ir web failed");
+  }
+  for (const char* channel : {kPrivateChannel, kTurningChannel}) check_audience(channel, healed);
+}
+
+}  // namespace simulation
