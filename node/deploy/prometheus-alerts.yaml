@@ -87,6 +87,13 @@ groups:
         annotations:
           summary: "The clock of {{ $labels.instance }} is more than 30 seconds off Slack's."
 
+      - alert: MusterPeerClocksDiffer
+        expr: abs(muster_peer_clock_ahead_seconds) > 30
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clocks of {{ $labels.instance }} and {{ $labels.peer }} differ."
+
       - alert: MusterSecretMismatch
         expr: muster_peer_secret_mismatch == 1
         for: 15m
@@ -117,6 +124,22 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has boards that are out of date."
+
+      - alert: MusterChannelsWaiting
+        expr: max by (job) (muster_channel_wait_seconds) > 300
+        labels: {severity: warning}
+        annotations:
+          summary: "An incident has waited more than 5 minutes for its Slack channel."
+
+      # A series begins with the first refusal, which increase() does not see.
+      - alert: MusterAlertsRefused
+        expr: >
+          increase(muster_alert_deliveries_refused_total[1h]) > 0
+          or (muster_alert_deliveries_refused_total
+              unless muster_alert_deliveries_refused_total offset 1h)
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refused alerts from {{ $labels.token }}: {{ $labels.cause }}."
 
       - alert: MusterWebhookEventsLost
         expr: increase(muster_webhooks_given_up_total[1h]) > 0

@@ -185,6 +185,37 @@ tests:
           - exp_labels: {severity: warning, job: muster, instance: a}
             exp_annotations: {summary: "The clock of a is more than 30 seconds off Slack's."}
 
+  - interval: 1m
+    input_series:
+      - {series: 'muster_peer_clock_ahead_seconds{job="muster", instance="a", peer="b"}', values: -420+0x30}
+      - {series: 'muster_peer_clock_ahead_seconds{job="muster", instance="a", peer="c"}', values: 0+0x30}
+      - {series: 'muster_channel_wait_seconds{job="muster", instance="a"}', values: 0+60x30}
+    alert_rule_test:
+      - alertname: MusterPeerClocksDiffer
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: muster, instance: a, peer: b}
+            exp_annotations: {summary: "The clocks of a and b differ."}
+      - {alertname: MusterChannelsWaiting, eval_time: 4m}
+      - alertname: MusterChannelsWaiting
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: muster}
+            exp_annotations: {summary: "An incident has waited more than 5 minutes for its Slack channel."}
+
+  # One refusal fires the alert for an hour.
+  - interval: 1m
+    input_series:
+      - series: 'muster_alert_deliveries_refused_total{job="muster", instance="a", token="eu", cause="too_large"}'
+        values: _x10 1+0x90
+    alert_rule_test:
+      - alertname: MusterAlertsRefused
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: muster, instance: a, token: eu, cause: too_large}
+            exp_annotations: {summary: "a refused alerts from eu: too_large."}
+      - {alertname: MusterAlertsRefused, eval_time: 80m}
+
   # Peer b is in a rotation that takes ten minutes.
   - interval: 1m
     input_series:

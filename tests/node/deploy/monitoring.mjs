@@ -82,12 +82,14 @@ async function checkMetrics({ slack, admin, token }) {
     ...dashboard.templating.list.map(({ query }) => query)];
   const named = new Set(sources.join(" ").match(/muster_\w+/g));
   let text = "";
+  const refused = await fetch(`http://${admin}/api/v1/alerts/grafana`, { method: "POST" });
+  assert.equal(refused.status, 401); // Its metric has no series before a refusal.
   await until("the peer is linked and has measured its clock", async () => {
     await slashCommand(slack, "list"); // The clock offset is known only after a request.
     const headers = { Authorization: `Bearer ${token}` };
     text = await (await fetch(`http://${admin}/metrics`, { headers })).text();
     return /^muster_ready 1$/m.test(text) && /^muster_peer_lag_seconds/m.test(text) &&
-      /^muster_clock_ahead_seconds/m.test(text);
+      /^muster_clock_ahead_seconds/m.test(text) && /^muster_peer_clock_ahead_seconds/m.test(text);
   });
   const exported = new Set(text.match(/^muster_\w+/gm));
   assert.deepEqual([...named].filter((name) => !exported.has(name)), []);
