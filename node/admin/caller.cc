@@ -11,6 +11,9 @@ namespace {
 constexpr std::string_view kGrantsUnknown =
     "this peer cannot check granted tokens or sign-ins at the moment; use operator.token or "
     "reader.token from its data directory, or try another peer";
+constexpr std::string_view kSenderNeedsToken =
+    "a sender of alerts needs a token that is not revoked; send \"Authorization: Bearer TOKEN\" "
+    "with one from `muster admins grant NAME --role alerts`";
 
 std::optional<AccessRefusal> identify_session(AdminContext& context, const HttpRequest& http,
                                               const slack::Credential& cookie, Identity& identity) {
@@ -69,9 +72,11 @@ std::optional<slack::Credential> session_credential(const HttpRequest& http) {
 std::optional<AccessRefusal> identify(AdminContext& context, const HttpRequest& http,
                                       Identity& identity) {
   const bool versioned = http.target.starts_with(slack::kApiPrefix);
+  const bool from_sender = http.target.starts_with(slack::kAlertDeliveryPrefix);
   if (bearer_token(http.authorization).empty()) {
     const auto cookie = versioned ? session_credential(http) : std::nullopt;
     if (cookie) return identify_session(context, http, *cookie, identity);
+    if (from_sender) return AccessRefusal{401, std::string(kSenderNeedsToken)};
     return AccessRefusal{401,
                          "this route requires a token; send \"Authorization: Bearer TOKEN\" with "
                          "operator.token or reader.token from the peer's data directory, or with a "
@@ -85,6 +90,7 @@ std::optional<AccessRefusal> identify(AdminContext& context, const HttpRequest& 
   // Alert sources and load balancers retry a 503 at once. The older routes keep their status.
   if (found.grants_unknown)
     return AccessRefusal{versioned ? 503 : 401, std::string(kGrantsUnknown)};
+  if (from_sender) return AccessRefusal{401, std::string(kSenderNeedsToken)};
   return AccessRefusal{
       401,
       "this peer does not know this token; use operator.token or reader.token from its data "

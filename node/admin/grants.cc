@@ -270,11 +270,13 @@ std::vector<AdminToken> granted_tokens(const crdt::Document& grants) {
   return tokens;
 }
 
-bool is_token_name(crdt::Repository& repository, std::string_view name) {
-  if (is_local_name(name)) return true;
-  if (!slack::is_name(name)) return false;
+std::optional<AdminRole> role_of_name(crdt::Repository& repository, std::string_view name) {
+  if (is_local_name(name)) return name == "operator" ? AdminRole::kOperator : AdminRole::kReader;
+  if (!slack::is_name(name)) return std::nullopt;
   const auto grants = repository.document(std::string(kGrantsKey));
-  return grants && !tokens_of(**grants, name).empty();
+  const std::vector<AdminToken> tokens =
+      grants ? tokens_of(**grants, name) : std::vector<AdminToken>();
+  return tokens.empty() ? std::nullopt : std::optional(tokens.front().role);
 }
 
 void serve_admins(AdminContext& context, const AdminRequest& request) {

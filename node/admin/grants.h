@@ -43,8 +43,9 @@ inline constexpr std::size_t kGrantsMax = 1'000;
 
 // Returns every token that was ever granted and that the document does not list as revoked.
 [[nodiscard]] std::vector<AdminToken> granted_tokens(const crdt::Document& grants);
-// Whether this is the name of a peer's own token or of one that was granted, even if it is revoked.
-[[nodiscard]] bool is_token_name(crdt::Repository& repository, std::string_view name);
+// Returns the role of a peer's own token or of one that was granted, even if it is revoked.
+[[nodiscard]] std::optional<AdminRole> role_of_name(crdt::Repository& repository,
+                                                    std::string_view name);
 
 void serve_admins(AdminContext& context, const AdminRequest& request);
 void serve_grant(AdminContext& context, const AdminRequest& request);

@@ -69,8 +69,8 @@ class Replica::Impl {
       return slack_.serve(now, request);
     }
     if (health_.serve(now, request)) return;
+    refusals_.watch(request);
     if (request.listener == Listener::kAdmin) {
-      refusals_.watch(request);
       return admin_.serve(now, request, [&] { return status(now); });
     }
     if (routes_.serve(request)) return;
@@ -203,7 +203,7 @@ class Replica::Impl {
   FeatureRoutes routes_{core_, features_, held_};
   AdminEndpoint admin_{core_, routes_, held_};
   AlertRefusals refusals_{core_.now, core_.effects, [this](std::string_view name) {
-                            return is_token_name(core_.repository, name);
+                            return role_of_name(core_.repository, name);
                           }};
   Health health_{core_, began_};
   Retention retention_{core_, began_};

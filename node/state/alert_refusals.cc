@@ -33,8 +33,10 @@ std::string_view refusal_cause(int status) {
 }  // namespace
 
 void AlertRefusals::watch(const HttpRequest& http) {
-  if (http.method == "GET" || !http.target.starts_with(slack::kAlertDeliveryPrefix)) return;
-  watched_.emplace(http.exchange, http.authorization);
+  const bool on_route = http.target.starts_with(slack::kAlertDeliveryPrefix);
+  if (http.method == "GET" || (!on_route && http.authorization.empty())) return;
+  watched_.emplace(http.exchange,
+                   Watched{http.authorization, on_route && http.listener == Listener::kAdmin});
 }
 
 void AlertRefusals::collect() {
@@ -42,8 +44,13 @@ void AlertRefusals::collect() {
   for (const HttpReply& reply : effects_.replies) {
     const auto entry = watched_.extract(reply.exchange);
     if (!entry || reply.status < 400) continue;
-    add({entry.mapped(), reply.status,
-         slack::string_at(slack::parse_json(reply.body).value_or(nullptr), "error")});
+    const auto& [authorization, on_route] = entry.mapped();
+    if (on_route) {
+      add({authorization, reply.status,
+           slack::string_at(slack::parse_json(reply.body).value_or(nullptr), "error")});
+    } else if (role_of_name_(token_name(authorization)) == AdminRole::kAlerts) {
+      add({authorization, 404, "its URL is not an alert route of the admin listener"});
+    }
   }
 }
 
@@ -62,7 +69,7 @@ std::string AlertRefusals::token_name(const std::string& authorization) {
   const std::string_view token = bearer_token(authorization);
   if (token.empty()) return "(none)";
   const std::string_view name = token.substr(0, token.rfind('.'));
-  return is_token_name_(name) ? std::string(name) : "(unknown)";
+  return role_of_name_(name) ? std::string(name) : "(unknown)";
 }
 
 std::vector<AlertRefusal> AlertRefusals::status() const {

@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,13 +17,13 @@ namespace node {
 
 class AlertRefusals {
  public:
-  using IsTokenName = std::function<bool(std::string_view name)>;
+  using RoleOfName = std::function<std::optional<AdminRole>(std::string_view name)>;
 
   // `now` and `effects` are those of the replica's current step.
-  AlertRefusals(const crdt::Now& now, Effects& effects, IsTokenName is_token_name)
-      : now_(now), effects_(effects), is_token_name_(std::move(is_token_name)) {}
+  AlertRefusals(const crdt::Now& now, Effects& effects, RoleOfName role_of_name)
+      : now_(now), effects_(effects), role_of_name_(std::move(role_of_name)) {}
 
-  // Watches for the reply if the request is a delivery.
+  // Watches for the reply if the request may be a delivery, also one to a wrong address.
   void watch(const HttpRequest& http);
   void cancel(ExchangeId exchange) { watched_.erase(exchange); }
   // Looks at the replies in the current effects.
@@ -38,13 +39,18 @@ class AlertRefusals {
     std::string error;
   };
 
+  struct Watched {
+    std::string authorization;
+    bool on_route = false;
+  };
+
   // Returns a name that the cluster knows, so that a sender cannot make up labels for metrics.
   [[nodiscard]] std::string token_name(const std::string& authorization);
 
   const crdt::Now& now_;
   Effects& effects_;
-  IsTokenName is_token_name_;
-  std::map<ExchangeId, std::string> watched_;                          // The Authorization header.
+  RoleOfName role_of_name_;
+  std::map<ExchangeId, Watched> watched_;
   std::map<std::pair<std::string, std::string_view>, Entry> entries_;  // By token and cause.
 };
 

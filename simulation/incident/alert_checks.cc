@@ -24,6 +24,13 @@ std::string text_between(const std::string& text, std::string_view before, char 
   return text.substr(start, text.find(after, start) - start);
 }
 
+// Whether the product has taken a repeat of an ended alert for a new firing.
+bool is_resumed(const std::string& subject, const std::string& name) {
+  const auto id = slack::alerts::FiringId::from_text(subject);
+  const auto start = crdt::number_in<std::int64_t>(name.substr(name.find('@') + 1));
+  return id && start && id->start != kRunBegins + std::chrono::seconds(*start);
+}
+
 // The workload puts the firing's name in the label "instance", and the group's in the title.
 void read_alert_history(const slack::incident::History& history,
                         const slack::incident::AlertMarks& marks, AlertIncident& out) {
@@ -42,6 +49,10 @@ void read_alert_history(const slack::incident::History& history,
         const std::string name = event.after.substr(0, event.after.find('\n'));
         const std::string group = text_between(name, "(", ')');
         names[event.subject] = group.empty() ? text_between(name, " on ", ' ') : group;
+        if (group.empty() && is_resumed(event.subject, names[event.subject])) {
+          names[event.subject] += '+' + event.subject;
+          out.resumed = names[event.subject];
+        }
         out.fired.insert(names[event.subject]);
         const auto mark = marks.find(event.subject);
         if (mark == marks.end() || !mark->second) out.unseen.insert(names[event.subject]);
@@ -228,6 +239,10 @@ std::optional<Failure> check_alert_incidents(const std::vector<AlertIncident>& i
   const std::size_t remembered = slack::alerts::kEpisodesKept - (clocks_jump ? 1 : 0);
   for (auto one = incidents.begin(); one != incidents.end(); ++one) {
     if (auto failure = check_alert_timeline(*one)) return failure;
+    // No repeat is five minutes late, so only a wrong clock can make it look like a new firing.
+    if (!one->resumed.empty() && !clocks_jump) {
+      return Failure{"safety", "a repeated request takes effect once", one->resumed};
+    }
     for (auto other = incidents.begin(); other != one; ++other) {
       if (!is_same_episode(*one, *other)) continue;
       return Failure{"safety", "an episode has one incident",

@@ -35,6 +35,7 @@ struct AlertIncident {
   std::set<std::string> unseen{};  // Those of `fired` whose mark no resolution has set.
   std::size_t resolutions = 0;
   std::string severity{};
+  std::string resumed{};  // An ended firing that was reported again as a new one.
 };
 
 // A request to resolve an incident, whether or not it took effect.

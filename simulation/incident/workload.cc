@@ -231,6 +231,7 @@ void IncidentWorkload::note_result(const ExecutedCall& executed) {
   const std::string id = slack::string_at(channel, "id");
   if (id.empty()) return;
   observed_.created.push_back({id, slack::string_at(channel, "name")});
+  slack_.directory().at(id).has_everyone = true;  // Only members can type in a channel.
   if (slack::true_at(channel, "is_private")) observed_.private_channels.insert(id);
   channels_.insert(id);
   keys_.insert(slack::fake::SlackWorkspace::document_key(id));

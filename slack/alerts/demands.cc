@@ -6,6 +6,7 @@
 #include "slack/alerts/episodes.h"
 #include "slack/incident/change/channel_request.h"
 #include "slack/incident/change/lifecycle.h"
+#include "slack/incident/model/incident.h"
 #include "slack/incident/vocabulary/alert_source.h"
 
 namespace slack::alerts {
@@ -72,6 +73,10 @@ void write_escalation(Draft& draft, const Demand& demand, bool runs_rule) {
     change_field(draft, severity, demand.severity);
   }
   if (runs_rule) run_rule(draft, demand.rule);
+  // The rule's people cannot join a private channel by themselves. The request invites them.
+  if (runs_rule && demand.rule.is_private && draft.document().at(kWantedPath).empty()) {
+    request_channel(draft, true);
+  }
   lower_ranks(draft);
 }
 

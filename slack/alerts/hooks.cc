@@ -22,13 +22,22 @@ bool looks_like_regex(std::string_view pattern) {
   const auto has = [&](std::string_view part) { return pattern.find(part) != pattern.npos; };
   return pattern.find_first_of("^~!=") == 0 || pattern.ends_with('$') ||
          pattern.find_first_of("|\\?") != pattern.npos || has(".+") || has(".*") ||
-         (has("[") && has("]")) || (has("{") && has("}"));
+         (has("[") && has("]")) || (has("{") && has("}")) ||
+         (pattern.starts_with('(') && pattern.ends_with(')'));
 }
 
-// "db.*" is also a reasonable way to match "db.example.com".
-bool may_be_glob(std::string pattern) {
-  std::erase(pattern, '.');
-  return !looks_like_regex(pattern);
+// Whether some alert may match both rules.
+bool may_overlap(const Rule& a, const Rule& b) {
+  const auto may_agree = [](const std::string& one, const std::string& other) {
+    const bool both_open = one.find('*') != one.npos && other.find('*') != other.npos;
+    return both_open || matches_pattern(one, other) || matches_pattern(other, one);
+  };
+  return std::ranges::all_of(a.match, [&](const auto& condition) {
+    const auto theirs = b.match.find(condition.first);
+    return theirs == b.match.end() ||
+           std::ranges::find_first_of(condition.second, theirs->second, may_agree) !=
+               condition.second.end();
+  });
 }
 
 // Whether `earlier` takes every alert that `later` matches. It can miss such a pair.
@@ -56,8 +65,8 @@ void check_conditions(const Rule& rule, const std::string& path, std::vector<Rul
       std::string text = where;
       text.append("\"").append(pattern).append(
           R"(" looks like a regular expression, but only * is special here; write alternatives )"
-          R"(as a list, such as ["sec*", "trust"])");
-      out.push_back({std::move(text), rule.is_private && !may_be_glob(pattern)});
+          R"(as a list, such as ["sec*", "trust"], and * in place of other special characters)");
+      out.push_back({std::move(text), rule.is_private});
     }
   }
 }
@@ -70,8 +79,14 @@ std::vector<RuleProblem> find_rule_problems(std::string_view json) {
   std::vector<RuleProblem> problems;
   for (std::size_t i = 0; i < rules.size(); ++i) {
     const std::string path = rule_path(i);
-    const nlohmann::json* match = member(stored.at("rules").at(i), "match");
-    if (match != nullptr && match->is_null()) {
+    const auto is_null = [&](const char* key) {
+      const nlohmann::json* value = member(stored.at("rules").at(i), key);
+      return value != nullptr && value->is_null();
+    };
+    if (is_null("private")) {
+      problems.push_back({path + ".private: expected true or false, found null", true});
+    }
+    if (is_null("match")) {
       problems.push_back(
           {path + ".match: expected labels, found null; leave it out to take every alert", true});
     } else if (rules[i].ignore && rules[i].match.empty()) {
@@ -79,9 +94,15 @@ std::vector<RuleProblem> find_rule_problems(std::string_view json) {
     }
     check_conditions(rules[i], path, problems);
     for (std::size_t earlier = 0; earlier < i; ++earlier) {
-      if (!shadows(rules[earlier], rules[i])) continue;
-      problems.push_back({path + ": this rule never applies, because rules[" +
-                          std::to_string(earlier) + "] takes its alerts first"});
+      const Rule& other = rules[earlier];
+      const bool never = shadows(other, rules[i]);
+      const bool leaks = rules[i].is_private && !other.is_private && !other.ignore;
+      if (!never && !(leaks && may_overlap(other, rules[i]))) continue;
+      std::string text = path;
+      text.append(never ? ": this rule never applies, because rules["
+                        : ": some of its alerts can get a public channel, because rules[");
+      text.append(std::to_string(earlier)).append("] comes first");
+      problems.push_back({std::move(text)});
       break;
     }
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <bit>
+#include <deque>
 
 #include "crdt/base/number_in.h"
 #include "slack/alerts/demands.h"
@@ -46,6 +47,14 @@ std::vector<FiringId> ids_of(const Alerts& alerts) {
   return ids;
 }
 
+// A token's name cannot be used again, so its replacement is NAME.v2, then NAME.v3.
+std::string_view sender_of(std::string_view token) {
+  const std::size_t suffix = token.rfind(".v");
+  const bool versioned =
+      suffix != token.npos && crdt::number_in<std::uint32_t>(token.substr(suffix + 2));
+  return versioned ? token.substr(0, suffix) : token;
+}
+
 // Release 0.2.0 has one group for all tokens. It stays in use while such a peer runs, and for as
 // long as its alerts are delivered.
 crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, const Batch& batch) {
@@ -56,8 +65,8 @@ crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, con
     return std::ranges::any_of(payload.alerts,
                                [&](const Alert& one) { return group.knows(one.id); });
   };
-  auto own = load_group(
-      context, group_key({actor, payload.group_key, batch.workspace, visibility, intake.token}));
+  auto own = load_group(context, group_key({actor, payload.group_key, batch.workspace, visibility,
+                                            sender_of(intake.token)}));
   if (!own || knows_any(*own) || own->open_episode() != nullptr) return own;
   auto shared =
       load_group(context, group_key({actor, payload.group_key, batch.workspace, visibility}));
@@ -147,7 +156,8 @@ class BatchIntake {
     return reports;
   }
 
-  // The count of unlisted alerts is noted again each time it doubles.
+  // The count of unlisted alerts is noted again each time it doubles. Only those that a note
+  // counts can be seen, and get a mark.
   void list(Episode& episode, const Alerts& alerts) {
     const std::vector<Report> reports = reports_of(alerts, episode);
     known_in_ = episode.incident;
@@ -158,10 +168,9 @@ class BatchIntake {
     const bool noted = std::ranges::any_of(episode.notes, [&](const std::string& note) {
       return crdt::number_in<int>(note).value_or(0) >= level;
     });
-    if (unlisted > 0 && !noted) {
-      recorder_.note_once(episode, std::to_string(level), EventType::kAlertsCapped,
-                          count_of(unlisted, "more firing alert") + ", too many to list here");
-    }
+    if (unlisted == 0 || noted) return;
+    recorder_.note_once(episode, std::to_string(level), EventType::kAlertsCapped,
+                        count_of(unlisted, "more firing alert") + ", too many to list here");
     recorder_.mark(episode, left_out);
   }
 
@@ -182,16 +191,16 @@ class BatchIntake {
       if (shown_in) closed_summary = shown_in;
       return shown_in.has_value();
     });
-    // A summary does not say what a private group is about, so that still needs its own incident.
-    const Alerts& wanting = batch_.is_private ? fresh : unseen;
-    const Demand demand = wanting.empty() ? Demand{} : highest_demand(wanting);
-    if (!wanting.empty() && !is_storm(intake_.recording, intake_.rules.storm, demand.severity)) {
-      open(wanting, demand);
-    } else if (unseen.empty()) {
+    if (unseen.empty() && !batch_.is_private) {
       summary_ = {IntakeAction::kRepeated, closed_summary};
-    } else {
-      cap(*summary, unseen);
+      return;
     }
+    // A summary does not say what a private group is about, so closing it does not close that.
+    const Alerts& wanting = batch_.is_private ? fresh : unseen;
+    const Demand demand = highest_demand(wanting);
+    const bool capped =
+        !unseen.empty() && is_storm(intake_.recording, intake_.rules.storm, demand.severity);
+    capped ? cap(*summary, unseen) : open(wanting, demand);
   }
 
   void open(const Alerts& alerts, const Demand& demand) {
@@ -283,9 +292,16 @@ Demand demand_of(const Intake& intake, const Alert& alert) {
 
 crdt::Result<Receipt> receive(const Intake& intake, const Payload& payload) {
   Receipt receipt;
-  for (const Batch& batch : split_by_destination(intake.rules, payload)) {
+  for (Batch& batch : split_by_destination(intake.rules, payload)) {
     auto group = find_group(intake, payload, batch);
     if (!group) return group.error();
+    std::deque<Alert> resumed;
+    for (const Alert*& alert : batch.firing) {
+      const FiringId id = current_firing(*group, alert->id, intake.recording.context.slack_time());
+      if (id == alert->id) continue;
+      resumed.emplace_back(*alert).id = id;
+      alert = &resumed.back();
+    }
     const auto done = BatchIntake(intake, payload, batch, *std::move(group)).run();
     if (!done) return crdt::Error("this peer could not store the alerts; try another one");
     if (done->action > receipt.action) receipt = *done;

@@ -26,7 +26,7 @@ struct Receipt {
 struct Intake {
   Recording recording;
   const Rules& rules;
-  std::string token;  // The name of the sender's token. Each has groups of its own.
+  std::string token;  // The name of the sender's token. Each sender has groups of its own.
 };
 
 // The version of the feature from which groups are kept apart by token.

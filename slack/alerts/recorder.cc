@@ -99,11 +99,14 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
   std::vector<FiringId> listed;
   std::vector<FiringId> unlisted;
   std::string highest = highest_severity(recording_.settings, episode);
+  const auto ended = static_cast<std::size_t>(std::ranges::count_if(
+      episode.firings, [](const auto& firing) { return firing.second.end.has_value(); }));
+  const std::size_t room = listed_max + std::min(ended, kEndedFiringsMax);
   for (const Report& report : reports) {
     if (episode.firings.contains(report.id)) continue;
     if (is_more_severe(recording_.settings, report.demand.severity, highest)) {
       highest = report.demand.severity;
-    } else if (episode.firings.size() >= listed_max) {
+    } else if (episode.firings.size() >= room) {
       unlisted.push_back(report.id);
       continue;
     }

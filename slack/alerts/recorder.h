@@ -18,6 +18,8 @@ namespace slack::alerts {
 inline constexpr std::size_t kEpisodesKept = 5;
 // Per incident. After it is closed, any further alerts that still fire open another one.
 inline constexpr std::size_t kAlertMarksMax = 2000;
+// Per incident. Up to this many firings that have ended make room for others on the timeline.
+inline constexpr std::size_t kEndedFiringsMax = 450;
 
 // A firing with its text, in markup whose first line names it.
 struct Report {
@@ -50,8 +52,8 @@ class Recorder {
   // result is closed only if it covers all of `firings`. Invalidates other episodes.
   Episode& open(const Report& first, const std::string& title,
                 const std::vector<FiringId>& firings);
-  // Puts the firings that the episode lacks on its timeline, until it has `listed_max`, and then
-  // only those that are more severe than all before. Returns the others.
+  // Puts the firings that the episode lacks on its timeline, until `listed_max` of them are firing,
+  // and then only those that are more severe than all before. Returns the others.
   std::vector<FiringId> list(Episode& episode, const std::vector<Report>& reports,
                              std::size_t listed_max);
   // Adds marks to the incident, which closing it will set.

@@ -156,10 +156,7 @@ Outcome on_channel_change(Session& session, const ChannelEvent& event) {
       is_private ? edit.write(kPrivatePath, "") : edit.remove(kPrivatePath);
       is_private ? edit.remove(kPublicPath) : edit.write(kPublicPath, "");
       if (is_private) return edit.write(kRecheckPath, "");
-      // Nothing keeps the list of a public channel current.
-      edit.remove(kMembersListedPath);
-      crdt::for_each_below(edit.document(), kMemberPath,
-                           [&](const std::string& path, auto, auto) { edit.remove(path); });
+      forget_members(edit);  // Nothing keeps the list of a public channel current.
     });
   }
   return {.overload = stored ? Overload::kNone : Overload::kRetry};

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <utility>
+#include <vector>
 
 #include "crdt/base/planted.h"
 #include "crdt/document/path.h"
@@ -19,20 +20,36 @@ void set_presence(crdt::Edit& edit, std::string_view path, bool present) {
     present ? edit.write(path, "") : edit.remove(path);
 }
 
+// Removes the path unless it has been written since the document was at `start`. Returns whether
+// the path is absent afterwards.
+bool remove_if_older(crdt::Edit& edit, std::string_view path, const crdt::VersionVector& start) {
+  const auto is_older = [&](const crdt::Leaf& leaf) {
+    return leaf.dot.counter <= start.of(leaf.dot.replica);
+  };
+  const bool older = std::ranges::all_of(edit.document().at(path), is_older);
+  if (older) set_presence(edit, path, false);
+  return older;
+}
+
+}  // namespace
+
 crdt::VersionVector context_of(FeatureContext& context, const std::string& key) {
   const auto document = context.copy_of(key);
   return document ? document->context() : crdt::VersionVector();
 }
 
-// Removes the path unless it has been written since the document was at `start`.
-void remove_if_older(crdt::Edit& edit, std::string_view path, const crdt::VersionVector& start) {
-  const auto is_older = [&](const crdt::Leaf& leaf) {
-    return leaf.dot.counter <= start.of(leaf.dot.replica);
-  };
-  if (std::ranges::all_of(edit.document().at(path), is_older)) set_presence(edit, path, false);
+void forget_members(crdt::Edit& notices) {
+  set_presence(notices, kMembersListedPath, false);
+  crdt::for_each_below(notices.document(), kMemberPath,
+                       [&](const std::string& path, auto, auto) { notices.remove(path); });
 }
 
-}  // namespace
+void record_public(FeatureContext& context, const ChannelId& id, const crdt::VersionVector& start) {
+  context.update(id.notice_key(), context.slack_time(), [&](crdt::Edit& edit) {
+    if (edit.document().at(kPrivatePath).empty()) return;
+    if (remove_if_older(edit, kPrivatePath, start)) forget_members(edit);
+  });
+}
 
 void record_channel_info(FeatureContext& context, const ChannelId& id,
                          const nlohmann::json& channel, LookupCause cause) {
@@ -41,6 +58,10 @@ void record_channel_info(FeatureContext& context, const ChannelId& id,
   const bool is_public = child(channel, "is_private") == false && !is_private;
   context.update(id.notice_key(), context.slack_time(), [&](crdt::Edit& edit) {
     if (cause == LookupCause::kChange) edit.write(kLookedUpPath, "");
+    // The app cannot see the channel, so nothing would keep the list current.
+    if (!channel.is_object()) forget_members(edit);
+    // Most likely, the channel has been deleted. What the incident holds was public before.
+    if (!channel.is_object() && cause == LookupCause::kSweepOfClosed) return;
     set_presence(edit, kPublicPath, is_public);
     if (!is_private) return;
     set_presence(edit, kPrivatePath, true);
@@ -111,6 +132,7 @@ bool MemberListing::take(FeatureContext& context, const ApiOutcome& outcome) {
 }
 
 void MemberListing::store(FeatureContext& context, bool listed) const {
+  std::vector<std::string> gone;
   context.update(id_.notice_key(), context.slack_time(), [&](crdt::Edit& edit) {
     remove_if_older(edit, kRecheckPath, notices_at_start_);
     const bool was_listed = edit.document().winner(kMembersListedPath) != nullptr;
@@ -118,13 +140,17 @@ void MemberListing::store(FeatureContext& context, bool listed) const {
     set_presence(edit, kMembersListedPath, true);
     for (const std::string& user : members_) set_presence(edit, member_path(user), true);
     crdt::for_each_below(edit.document(), kMemberPath, [&](const auto& path, auto, auto user) {
-      if (!members_.contains(std::string(user))) remove_if_older(edit, path, notices_at_start_);
+      if (members_.contains(std::string(user))) return;
+      if (remove_if_older(edit, path, notices_at_start_)) gone.emplace_back(user);
     });
   });
   if (!listed) return;
   context.update(id_.incident_key(), context.slack_time(), [&](crdt::Edit& edit) {
-    for (const std::string& user : members_)
+    if (edit.document().groups().empty()) return;  // It has been purged.
+    for (const std::string& user : gone) set_presence(edit, left_path(user), true);
+    for (const std::string& user : members_) {
       remove_if_older(edit, left_path(user), incident_at_start_);
+    }
   });
 }
 

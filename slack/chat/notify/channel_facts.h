@@ -19,9 +19,18 @@ namespace slack::chat {
 }
 
 enum class LookupCause {
-  kChange,  // The time of the answer is stored too.
-  kSweep,   // Nothing is written unless a fact has changed.
+  kChange,         // The time of the answer is stored too.
+  kSweep,          // Nothing is written unless a fact has changed.
+  kSweepOfClosed,  // The same, and the incident stays public if its channel is not found.
 };
+
+// Returns the version of a document, from which to tell later what has been written since.
+[[nodiscard]] crdt::VersionVector context_of(FeatureContext& context, const std::string& key);
+
+void forget_members(crdt::Edit& notices);
+
+// Ends a channel's private status, unless that was stored after the notice document was at `start`.
+void record_public(FeatureContext& context, const ChannelId& id, const crdt::VersionVector& start);
 
 // Stores the privacy and the name in a "channel" object from Slack.
 void record_channel_info(FeatureContext& context, const ChannelId& id,

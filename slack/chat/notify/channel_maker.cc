@@ -209,8 +209,8 @@ void plan_channel(Turn& turn) {
       turn.handle.context.warn("the incident " + turn.handle.id.name() +
                                " was closed before Slack created its channel, and gets none");
     }
-    const bool recent =
-        read_field(turn.document, kAddressPath).time() >= turn.now - kNoticeLifetime;
+    const bool recent = std::max(read_field(turn.document, kAddressPath).time(), wanted.time()) >=
+                        turn.now - kNoticeLifetime;
     if (wanted.shown != nullptr && turn.incident.channel && recent)
       propose_invitation(turn, request);
     return;

@@ -63,10 +63,15 @@ void ChannelSweep::check(const ChannelId& id) {
   const ChannelId address = *incident.channel;
   if (!context_.owns(std::string(kBoardKeyPrefix) + address.installation)) return;
   next_step_ = context_.now().steady + kCallEvery;
-  const auto on_info = [this, id, address](const ApiOutcome& outcome) {
+  const LookupCause cause = incident.open() ? LookupCause::kSweep : LookupCause::kSweepOfClosed;
+  const auto on_info = [this, id, address, cause,
+                        start = context_of(context_, id.notice_key())](const ApiOutcome& outcome) {
     shared_.visibility.learn(address, context_.now().steady, outcome);
-    record_channel_lookup(context_, id, outcome, LookupCause::kSweep);
-    if (!true_at(child(outcome.json(), "channel"), "is_private")) return;
+    record_channel_lookup(context_, id, outcome, cause);
+    const nlohmann::json answer = outcome.json();
+    const nlohmann::json& is_private = child(child(answer, "channel"), "is_private");
+    if (is_private == false) record_public(context_, id, start);
+    if (is_private != true) return;
     list_members(address.installation,
                  std::make_shared<MemberListing>(context_, id, address.channel));
   };

@@ -9,6 +9,7 @@
 #include "slack/incident/model/notice_record.h"
 #include "slack/incident/model/tasks.h"
 #include "slack/incident/vocabulary/alert_source.h"
+#include "slack/incident/vocabulary/status_set.h"
 
 namespace slack::incident {
 namespace {
@@ -21,20 +22,25 @@ std::set<std::string> authors_of(const crdt::Document& document) {
   return authors;
 }
 
+bool has_left(const crdt::Document& document, const std::string& user) {
+  return document.winner(left_path(user)) != nullptr;
+}
+
+// Someone who has left the channel no longer holds what is finished.
 std::set<std::string> holders_of(const crdt::Document& document, const Incident& incident) {
-  std::set<std::string> holders{std::string(incident.lead.value())};
-  for (const auto& [role, user] : incident.roles) holders.emplace(user);
+  std::set<std::string> holders;
+  const auto add = [&](std::string user, bool finished) {
+    if (!user.empty() && !(finished && has_left(document, user))) holders.insert(std::move(user));
+  };
+  add(std::string(incident.lead.value()), incident.resolved());
+  for (const auto& [role, user] : incident.roles) add(std::string(user), incident.resolved());
   const TaskList list = read_tasks(document);
   for (const Task& task : list.tasks) {
     if (task.removed && !crdt::planted(crdt::Bug::kRemovedTaskGrantsAccess)) continue;
-    for (std::string& user : task.assignees()) holders.insert(std::move(user));
+    const bool finished = task.status.value() == kDone || task.status.value() == kCanceled;
+    for (std::string& user : task.assignees()) add(std::move(user), finished);
   }
-  holders.erase("");
   return holders;
-}
-
-bool has_left(const crdt::Document& document, const std::string& user) {
-  return document.winner(left_path(user)) != nullptr;
 }
 
 }  // namespace

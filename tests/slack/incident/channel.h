@@ -68,9 +68,11 @@ class Channel {
   slack::fake::Served type(const Typed& typed) {
     auto context = std::make_unique<TimelineContext>(timeline);
     context->self = self_;
-    // A request that is older than what this peer has handled arrives late.
-    context->clock.wall = std::max(crdt::WallTime(std::chrono::seconds(typed.at)),
-                                   slack::incident::time_of(crdt::last_handled(document)));
+    // A request that is a little older than what this peer has handled arrives late.
+    const crdt::WallTime signed_at{std::chrono::seconds(typed.at)};
+    const crdt::WallTime handled = slack::incident::time_of(crdt::last_handled(document));
+    const bool late = signed_at < handled && handled <= signed_at + std::chrono::minutes(5);
+    context->clock.wall = late ? handled : signed_at;
     context->view = {.peers = split ? 2U : 1U, .letter = letter_};
     slack::fake::Served result =
         slack::fake::ChatHost(std::move(context)).serve(request_of(typed), document);

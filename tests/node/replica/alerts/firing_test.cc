@@ -59,6 +59,62 @@ TEST(FiringAlert, IsListedAndRaisesTheSeverityWhenTheTimelineIsFull) {
   EXPECT_THAT(open_severities(desk), IsEmpty());
 }
 
+TEST(FiringAlert, IsListedAfterAnotherHasFlappedOften) {
+  Desk desk;
+  for (int i = 0; i < 52; ++i) {
+    const json alert = desk.alert("db-1");
+    desk.deliver({alert});
+    desk.deliver({desk.ended(alert)});
+  }
+  EXPECT_EQ(desk.deliver({desk.alert("db-9")}), "updated");
+  EXPECT_EQ(desk.only().mentions("on db-9"), 1);
+}
+
+TEST(FiringAlert, ThatNoNoteCountedOutlivesTheResolution) {
+  Desk desk;
+  std::vector<json> alerts;
+  while (alerts.size() < 60) alerts.push_back(desk.alert("web-" + std::to_string(alerts.size())));
+  desk.deliver(alerts);
+  alerts.push_back(desk.alert("db-9"));
+  EXPECT_EQ(desk.deliver(alerts), "repeated");
+  desk.command("resolve");
+  EXPECT_EQ(desk.deliver(alerts), "opened");
+  EXPECT_EQ(desk.incidents().back().mentions("on db-9"), 1);
+}
+
+TEST(FiringAlert, ThatFiresAgainWithItsOldStartOpensAnIncident) {
+  Desk desk;
+  const json alert = desk.alert("db-1");
+  desk.deliver({alert});
+  const json expired = desk.ended(alert);
+  desk.deliver({expired});
+  desk.command("resolve");
+  EXPECT_EQ(desk.deliver({alert}), "repeated") << "a late retry";
+  desk.run(5min);
+  EXPECT_EQ(desk.deliver({alert}), "opened");
+  EXPECT_EQ(desk.deliver({alert}, 1), "repeated");
+  EXPECT_EQ(desk.deliver({expired}, 2), "repeated");
+  EXPECT_EQ(desk.deliver({desk.ended(alert)}), "updated");
+  EXPECT_EQ(desk.incidents().back().mentions("as resolved"), 1);
+}
+
+TEST(FiringAlert, ThatIsPrivateIsNotClosedWithASummaryAndInvitesItsPeople) {
+  Desk desk;
+  desk.configure("alerts", R"({"storm": {"max_incidents": 1}, "rules": [
+      {"match": {"team": "sec", "severity": "critical"}, "private": true, "lead": "U2"},
+      {"match": {"team": "sec"}, "private": true, "lead": "U1"}]})");
+  desk.deliver({alert_of(desk, "web-1", "warning")});
+  const json secret = desk.alert("vault-1", {{"team", "sec"}, {"severity", "warning"}});
+  EXPECT_EQ(desk.deliver({secret}, 0, "vault"), "capped");
+  desk.command("resolve");
+  EXPECT_EQ(desk.deliver({secret}, 0, "vault"), "opened");
+  desk.run(20s);
+  desk.deliver({desk.alert("vault-2", {{"team", "sec"}, {"severity", "critical"}})}, 0, "vault");
+  desk.run(20s);
+  EXPECT_THAT(desk.slack.directory().at(desk.incidents().back().channel).members,
+              testing::IsSupersetOf({"U1", "U2"}));
+}
+
 TEST(FiringAlert, KeepsTheHighestSeverityOfTwoSidesOfAPartition) {
   Desk desk;
   desk.deliver({alert_of(desk, "db-1", "info")});
@@ -143,7 +199,7 @@ TEST(FiringAlert, StaysApartFromAnotherSendersGroupWithTheSameKey) {
   EXPECT_EQ(send(europe, alert), "opened");
   desk.run(1s);
   EXPECT_EQ(send(asia, alert), "opened");
-  EXPECT_EQ(send(asia, desk.ended(alert)), "updated");
+  EXPECT_EQ(send(desk.grant("asia.v2", "alerts"), desk.ended(alert)), "updated");
   const auto incidents = desk.incidents();
   ASSERT_THAT(incidents, SizeIs(2));
   EXPECT_EQ(incidents[0].mentions("sent by europe"), 1);
@@ -175,13 +231,15 @@ TEST(RefusedAlerts, AreNamedInTheLogInAMetricAndByDoctor) {
   EXPECT_EQ(send(token + '0', "/alerts/grafana"), 401);
   EXPECT_EQ(send("Bearer made\"up.0", "/alerts/grafana"), 401);
   EXPECT_EQ(send(kReader, "/alerts/grafana"), 403);
+  EXPECT_EQ(send(token, "//api/v2/alerts"), 404);
   EXPECT_THAT(desk.cluster.notices(0),
               Contains(AllOf(HasSubstr("token grafana"), HasSubstr("legacy alerting"))));
   EXPECT_THAT(desk.cluster.notices(0), Not(Contains(HasSubstr(token.substr(token.size() - 20)))));
-  for (const char* labels : {R"({token="grafana",cause="invalid_body"} 1)",
-                             R"({token="grafana",cause="invalid_token"} 1)",
-                             R"x({token="(unknown)",cause="invalid_token"} 1)x",
-                             R"({token="reader",cause="wrong_role"} 1)"}) {
+  for (const char* labels :
+       {R"({token="grafana",cause="invalid_body"} 1)",
+        R"({token="grafana",cause="invalid_token"} 1)",
+        R"x({token="(unknown)",cause="invalid_token"} 1)x",
+        R"({token="reader",cause="wrong_role"} 1)", R"({token="grafana",cause="wrong_route"} 1)"}) {
     EXPECT_THAT(desk.metrics(),
                 HasSubstr(std::string("muster_alert_deliveries_refused_total") + labels));
   }

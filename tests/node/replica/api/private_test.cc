@@ -86,6 +86,30 @@ TEST_F(PrivateIncident, FollowsItsMembersAfterMissedEventsAlsoWhenResolved) {
   }
 }
 
+TEST_F(PrivateIncident, IsClosedToSomeoneWhoHasLeftOnceTheirTaskIsFinished) {
+  ir("add rotate the keys <@U2>");
+  set_member("U2", false);
+  ASSERT_EQ(team.take_events().size(), 1U);
+  team.run(70s);
+  EXPECT_EQ(shown_to(bob), 3);
+  ir("done 1");
+  EXPECT_EQ(shown_to(bob), 0);
+}
+
+TEST_F(PrivateIncident, KeepsNoListOfMembersThatTheAppCannotCheck) {
+  team.slack.expel("C2");
+  team.run(70s);
+  EXPECT_EQ(shown_to(bob), 0);
+  team.ir("add look", "U2", 0, "C2");
+  EXPECT_EQ(shown_to(bob), 3);
+}
+
+TEST_F(PrivateIncident, BecomesPublicWithoutItsEvent) {
+  team.slack.directory().at("C2").is_private = false;
+  team.run(70s);
+  EXPECT_EQ(shown_to(cy), 3);
+}
+
 TEST_F(PrivateIncident, IsLeftOutOfTheReadModelsOfThoseWhoCannotSeeIt) {
   team.write("POST", "//apply", R"({"models": {"work": {"events": ["task.added"],
       "group_by": ["actor"], "aggregate": "count"}}})");
@@ -113,6 +137,16 @@ TEST(ChannelPrivacy, IsNoticedWithoutItsEventAndWithoutAChange) {
   EXPECT_THAT(team.titles("", {kReader, 2}), IsEmpty());
   EXPECT_EQ(team.call("GET", "/changes?incident=T1/C1", {}, {cy}).status, 404);
   EXPECT_THAT(team.titles("", {team.sign_in_from_slack("U1")}), ElementsAre("Breach"));
+}
+
+TEST(ChannelPrivacy, AChannelThatIsNotFoundHidesOnlyAnOpenIncident) {
+  ApiTeam team;
+  team.ir("declare Open");
+  team.ir("declare Over\nresolve", "U1", 0, "C2");
+  team.run();
+  for (const char* channel : {"C1", "C2"}) team.slack.directory().erase(channel);
+  team.run(11min);
+  EXPECT_THAT(team.titles("", {kReader}), ElementsAre("Over"));
 }
 
 TEST(ChannelPrivacy, AnAssignmentShowsAGuestNothingOfAChannelThatTheyAreNotIn) {

@@ -85,7 +85,8 @@ TEST(SlackReference, AnOrganizationsTokenNamesTheWorkspace) {
 TEST(SlackReference, OptionsFitOnceTheyAreEscaped) {
   Team team;
   team.configure("settings",
-                 R"({"severities": [{"name": "1", "label": "&&&&&&&&&&&&&&&&"}, {"name": "2"}]})");
+                 R"({"severities": [{"name": "1", "label": "&&&&&&&&&&&&&&&&"}, 
+      {"name": "2", "label": "Two"}]})");
   team.ir("declare");
   team.run(1s);
   EXPECT_EQ(team.submit("U1", {{"title", "Down"}, {"severity", "1"}}), "");
