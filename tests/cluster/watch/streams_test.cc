@@ -120,7 +120,7 @@ TEST_F(Streams, CommandsSayWhyTheyCannotStart) {
   };
   EXPECT_THAT(output(roaming({"events", "--type", "task"}), 2), HasSubstr("no event type"));
   EXPECT_THAT(output(roaming({"events", "--since", "May"}), 2),
-              HasSubstr("must be a date such as"));
+              HasSubstr("must be an age such as"));
   EXPECT_THAT(output(roaming({"config", "watch", "a*"}), 2), Not(HasSubstr("trying")));
   token_file = cluster.peers().folder_of(3) / "store/operator.token";
   EXPECT_THAT(output(roaming({"config", "watch"}), 1),
