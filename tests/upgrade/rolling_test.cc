@@ -89,10 +89,12 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsAuditEntries) {
   ASSERT_TRUE(cluster.stop(0) && cluster.stop(1));
   start_upgraded(0);
   await_convergence(cluster, {0, 2});
+  // Release 0.2.0 has audited the invitations of the other peers.
+  const std::size_t before = cluster.admin_client(0).ask("GET", "/audit").value()["entries"].size();
   ASSERT_TRUE(cluster.admin_client(0).ask("PUT", "/config/k", {{"value", 1}}));
   ASSERT_TRUE(cluster.admin_client(0).ask("DELETE", "/config/k"));
   const nlohmann::json log = cluster.admin_client(0).ask("GET", "/audit").value();
-  ASSERT_EQ(log["entries"].size(), 2);
+  ASSERT_EQ(log["entries"].size(), before + 2);
   await_convergence(cluster, {0, 2});
   ASSERT_TRUE(cluster.stop(0) && cluster.stop(2));
   cluster.start(2);
@@ -153,11 +155,13 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsIncidentsLinksNotesAndPins) {
   EXPECT_THAT(run(1, "status"),
               AllOf(HasSubstr("SEV1 · Checkout is down"), HasSubstr(link + " · !red")));
   EXPECT_THAT(run(1, "history 2"), HasSubstr("their ticket is 881"));
-  // The release's entries have no order within a second.
+  // Release 0.1.0 records only what was typed, in no order within a second.
+  const bool typed = released_has_only_tasks();
   const auto is_complete =
-      AllOf(HasSubstr("ran “add restart the cache”"), HasSubstr("ran “add page the vendor”"),
+      AllOf(HasSubstr(typed ? "ran “add restart the cache”" : "added #1 “restart the cache”"),
+            HasSubstr(typed ? "ran “add page the vendor”" : "added #2 “page the vendor”"),
             testing::ContainsRegex("declared the incident.*added #3.*began at noon.*ticket is 881"),
-            HasSubstr("the pool is exhausted"), HasSubstr("ran “3 !red”"));
+            HasSubstr("the pool is exhausted"), HasSubstr(typed ? "ran “3 !red”" : "!red"));
   EXPECT_THAT(run(1, "timeline"), is_complete);
 
   ASSERT_TRUE(cluster.stop(2));
