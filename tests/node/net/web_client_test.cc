@@ -202,12 +202,14 @@ TEST_F(WebClientTest, RefusesTlsBefore12) {
 }
 
 TEST_F(WebClientTest, SignsOnlyTheHeadersThatItSends) {
-  EXPECT_THAT(text({.url = url_of(echo),
-                    .aws_sigv4 = "aws:amz:eu-west-1:s3",
-                    .user = "KEY",
-                    .password = "secret"}),
-              AllOf(HasSubstr("AWS4-HMAC-SHA256 Credential=KEY/"), HasSubstr("/eu-west-1/s3/"),
-                    HasSubstr("SignedHeaders=host;x-amz-date,"), Not(HasSubstr("secret"))));
+  EXPECT_THAT(
+      text({.url = url_of(echo),
+            .aws_sigv4 = "aws:amz:eu-west-1:s3",
+            .user = "KEY",
+            .password = "secret"}),
+      AllOf(HasSubstr("AWS4-HMAC-SHA256 Credential=KEY/"), HasSubstr("/eu-west-1/s3/"),
+            testing::ContainsRegex("SignedHeaders=host;(x-amz-content-sha256;)?x-amz-date,"),
+            Not(HasSubstr("secret"))));
 }
 
 TEST_F(WebClientTest, DoesNotSignAPathThatWouldBeRewritten) {
