@@ -55,13 +55,18 @@ std::int64_t RateBudget::burst_of(std::string_view method) const {
   return static_cast<std::int64_t>(std::max<std::size_t>(kLookupBurst * seen_ / peers_, 1));
 }
 
+Instant RateBudget::held_until(Instant now, const std::string& installation,
+                               std::string_view method) const {
+  return std::max(
+      {now, at(held_, name_of(installation, "")), at(held_, name_of(installation, method))});
+}
+
 Instant RateBudget::next(Instant now, const std::string& installation, std::string_view method,
                          const std::string& channel) const {
-  Instant free = std::max(now, at(held_, name_of(installation, "")));
-  free = std::max(free, at(held_, name_of(installation, method)));
+  Instant free = held_until(now, installation, method);
   if (!channel.empty()) free = std::max(free, at(held_, installation + '/' + channel));
   const auto spent = spent_.find(name_of(installation, method));
-  if (spent == spent_.end() || method == kOpenView) return free;
+  if (spent == spent_.end()) return free;
   return std::max(free, spent->second - interval(method) * (burst_of(method) - 1));
 }
 
@@ -73,6 +78,13 @@ void RateBudget::spend(Instant now, const std::string& installation, std::string
   clock = std::max(clock, forfeited_at_ + interval(method) * (burst_of(method) - 1));
   clock += interval(method);
   if (!channel.empty()) held_[installation + '/' + channel] = now + kChannelPause;
+  if (method == kChannelInfo) hold(installation, method, now + kLookupPause);
+}
+
+void RateBudget::refused(const std::string& installation, std::string_view method, Instant until) {
+  hold(installation, method, until);
+  Instant& clock = spent_.try_emplace(name_of(installation, method), until).first->second;
+  clock = std::max(clock, until + interval(method) * (burst_of(method) - 1));
 }
 
 void RateBudget::hold(const std::string& installation, std::string_view method, Instant until) {

@@ -5,8 +5,7 @@
 // side that sees k of n peers uses k/n of the budget, so that both together keep to it.
 //
 // Shape    a virtual clock for each (installation, method), as the leaky bucket of ATM's GCRA:
-//          a burst of calls at once, normally kBurst, then one for each interval. views.open has no
-//          budget, because its trigger expires in three seconds.
+//          a burst of calls at once, normally kBurst, then one for each interval.
 // Size     what is free again is forgotten; kHeldMax names at most are kept beyond that.
 // Source   docs.slack.dev/apis/web-api/rate-limits; the tiers of slack/outbound/web_api.h's
 //          methods.
@@ -27,6 +26,9 @@ class RateBudget {
  public:
   static constexpr int kBurst = 5;
   static constexpr std::size_t kLookupBurst = 44;  // Just below a minute of conversations.info.
+  // Spreads that burst out. A peer that has restarted does not know that the burst is used up, and
+  // must get Slack's first refusal before it has sent the rest.
+  static constexpr std::chrono::milliseconds kLookupPause{50};
   static constexpr std::chrono::seconds kChannelPause{1};
   static constexpr std::size_t kHeldMax = 4'096;
 
@@ -40,10 +42,15 @@ class RateBudget {
   // is no message to all of one.
   [[nodiscard]] crdt::Instant next(crdt::Instant now, const std::string& installation,
                                    std::string_view method, const std::string& channel) const;
+  // Like next(), but waits only for what hold() was given.
+  [[nodiscard]] crdt::Instant held_until(crdt::Instant now, const std::string& installation,
+                                         std::string_view method) const;
   void spend(crdt::Instant now, const std::string& installation, std::string_view method,
              const std::string& channel);
 
-  // Slack said when it wants to hear of the method again, or of anything: an empty `method`.
+  // Slack has answered 429. Someone has used the burst, so calls resume at the steady rate.
+  void refused(const std::string& installation, std::string_view method, crdt::Instant until);
+  // Allows no call of the method before `until`. An empty `method` stands for all methods.
   void hold(const std::string& installation, std::string_view method, crdt::Instant until);
 
  private:

@@ -50,6 +50,14 @@ TEST(RateBudget, AForfeitedBurstLeavesOneCallAndReturnsWithTime) {
   EXPECT_EQ(burst_at(Instant(16s)), RateBudget::kBurst);
 }
 
+TEST(RateBudget, AfterARefusalCallsResumeWithoutABurst) {
+  RateBudget budget;
+  budget.refused("T1", kChannelInfo, Instant(2s));
+  EXPECT_EQ(budget.next(Instant(), "T1", kChannelInfo, ""), Instant(2s));
+  budget.spend(Instant(2s), "T1", kChannelInfo, "");
+  EXPECT_GT(budget.next(Instant(2s), "T1", kChannelInfo, ""), Instant(3s));
+}
+
 TEST(RateBudget, SaysOneThingASecondInAChannel) {
   RateBudget budget;
   budget.spend(Instant(10s), "T1", kPostMessage, "C1");
