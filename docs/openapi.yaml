@@ -299,6 +299,165 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/People'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /schedules:
+    get:
+      operationId: listSchedules
+      summary: List the on-call schedules
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: Their names.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Schedules'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /schedules/{name}:
+    get:
+      operationId: getSchedule
+      summary: Read a schedule's shifts and overrides
+      x-roles: [reader, responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Schedule'
+        - {name: from, in: query, description: The default is now., schema: {type: string}}
+        - {name: to, in: query, description: At most 100 days later. The default is 14., schema: {type: string}}
+      responses:
+        '200':
+          description: The shifts cover the range without gaps.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Schedule'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /schedules/{name}/on-call:
+    get:
+      operationId: getOnCall
+      summary: Show who is on call
+      x-roles: [reader, responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Schedule'
+        - {name: at, in: query, description: An RFC 3339 time. The default is now., schema: {type: string}}
+      responses:
+        '200':
+          description: The person at that time.
+          content: {application/json: {schema: {$ref: '#/components/schemas/OnCall'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /schedules/{name}/overrides:
+    post:
+      operationId: addOverride
+      summary: Put someone on call for a time
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Schedule'
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewOverride'}}}
+      responses:
+        '201':
+          description: It wins over the earlier overrides.
+          content: {application/json: {schema: {$ref: '#/components/schemas/OverrideId'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /schedules/{name}/overrides/{id}:
+    delete:
+      operationId: endOverride
+      summary: Remove an override, or end it now if it has begun
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/Schedule'
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: It has ended.
+          content: {application/json: {schema: {$ref: '#/components/schemas/OverrideId'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /policies:
+    get:
+      operationId: listPolicies
+      summary: List the escalation policies
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: The policies.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Policies'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /on-call/warnings:
+    get:
+      operationId: listOnCallWarnings
+      summary: List what could keep a page from arriving
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: The view of this peer.
+          content: {application/json: {schema: {$ref: '#/components/schemas/OnCallWarnings'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /people/{user}/contacts:
+    get:
+      operationId: getContacts
+      summary: Read a person's contacts
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/User'
+      responses:
+        '200':
+          description: The contacts.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Contacts'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    put:
+      operationId: putContacts
+      summary: Replace a person's contacts
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/User'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewContacts'}}}
+      responses:
+        '200':
+          description: The stored contacts.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Contacts'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /people/{user}/test-page:
+    post:
+      operationId: sendTestPage
+      summary: Send a test page to each contact, from this peer and without delays
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/User'
+      responses:
+        '200':
+          description: What each provider answered.
+          content: {application/json: {schema: {$ref: '#/components/schemas/TestResults'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /people/{user}/calendar:
+    post:
+      operationId: getCalendarAddress
+      summary: Get the address of a person's iCalendar feed, creating it if necessary
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/User'
+      responses:
+        '200':
+          description: The address.
+          content: {application/json: {schema: {$ref: '#/components/schemas/CalendarAddress'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: revokeCalendarAddress
+      summary: Revoke that address
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/User'
+      responses:
+        '200':
+          description: It no longer works.
+          content: {application/json: {schema: {$ref: '#/components/schemas/CalendarAddress'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /alerts/alertmanager:
     post:
       operationId: deliverAlertmanager
@@ -531,6 +690,13 @@ components:
   parameters:
     Workspace: {name: workspace, in: path, required: true, schema: {type: string}}
     Key: {name: key, in: path, required: true, schema: {type: string}}
+    Schedule: {name: name, in: path, required: true, schema: {type: string}}
+    User:
+      name: user
+      in: path
+      required: true
+      description: '`me`, or a Slack user id. Only operators may name someone else.'
+      schema: {type: string}
     IdempotencyKey:
       name: Idempotency-Key
       in: header
@@ -628,6 +794,28 @@ components:
         versions: {$ref: '#/components/schemas/IncidentVersions'}
         tasks: {type: array, items: {$ref: '#/components/schemas/Task'}}
         conflicts: {type: array, items: {$ref: '#/components/schemas/Conflict'}}
+        pages:
+          description: The oldest first. Empty with `at`.
+          type: array
+          items: {$ref: '#/components/schemas/Page'}
+    Page:
+      type: object
+      required: [id, state, policy, started_at, started_by, people, acknowledgements]
+      properties:
+        id: {type: string}
+        state: {enum: [escalating, unanswered, acknowledged, stopped]}
+        policy: {type: [string, 'null'], description: A policy or a schedule. Null for a person.}
+        started_at: {type: string, format: date-time}
+        started_by: {$ref: '#/components/schemas/Person'}
+        people: {type: array, items: {$ref: '#/components/schemas/Person'}}
+        acknowledgements:
+          type: array
+          items:
+            type: object
+            required: [by, at]
+            properties:
+              by: {$ref: '#/components/schemas/Person'}
+              at: {type: string, format: date-time}
     Update:
       type: object
       required: [text, by, at]
@@ -803,6 +991,132 @@ components:
       required: [people]
       properties:
         people: {type: array, items: {$ref: '#/components/schemas/Person'}}
+    Names:
+      description: The known names of the people in the response, by id.
+      type: object
+      additionalProperties: {type: string}
+    Schedules:
+      type: object
+      required: [schedules]
+      properties:
+        schedules:
+          type: array
+          items: {type: object, required: [name], properties: {name: {type: string}}}
+    OnCall:
+      type: object
+      required: [person, until]
+      properties:
+        person: {type: [string, 'null']}
+        until:
+          description: Null if nothing changes within 70 days.
+          type: [string, 'null']
+          format: date-time
+    Schedule:
+      type: object
+      required: [name, zone, on_call, shifts, overrides, people, names, may_override]
+      properties:
+        name: {type: string}
+        zone: {type: string}
+        on_call: {$ref: '#/components/schemas/OnCall'}
+        shifts:
+          type: array
+          items:
+            type: object
+            required: [start, end, person]
+            properties:
+              start: {type: string, format: date-time}
+              end: {type: string, format: date-time}
+              person: {type: [string, 'null']}
+        overrides:
+          type: array
+          items:
+            type: object
+            required: [id, person, start, end, replaces, by]
+            properties:
+              id: {type: [string, 'null'], description: Null if it is part of the applied file.}
+              person: {type: [string, 'null']}
+              start: {type: string, format: date-time}
+              end: {type: string, format: date-time}
+              replaces: {type: [string, 'null']}
+              by: {type: [string, 'null']}
+        people: {type: array, items: {type: string}}
+        names: {$ref: '#/components/schemas/Names'}
+        may_override: {type: boolean}
+    NewOverride:
+      type: object
+      required: [person, end]
+      properties:
+        person: {type: [string, 'null'], description: Null for nobody.}
+        start: {type: string, description: The default is now. It is never in the past.}
+        end: {type: string}
+        replaces: {type: string, description: It applies only while this person would be on call.}
+    OverrideId:
+      type: object
+      required: [id]
+      properties:
+        id: {type: string}
+    Policies:
+      type: object
+      required: [policies, names]
+      properties:
+        policies:
+          type: array
+          items:
+            type: object
+            required: [name, steps, repeat, ack_timeout]
+            properties:
+              name: {type: string}
+              steps:
+                type: array
+                items:
+                  type: object
+                  required: [people, schedules, wait]
+                  properties:
+                    people: {type: array, items: {type: string}}
+                    schedules: {type: array, items: {type: string}}
+                    wait: {type: string}
+              repeat: {type: integer}
+              ack_timeout: {type: [string, 'null']}
+        names: {$ref: '#/components/schemas/Names'}
+    OnCallWarnings:
+      type: object
+      required: [warnings]
+      properties:
+        warnings:
+          type: array
+          items:
+            type: object
+            required: [code, message, remedy, urgent]
+            properties:
+              code: {type: string}
+              message: {type: string}
+              remedy: {type: string}
+              urgent: {type: boolean}
+    Contact:
+      description: One channel with its address, and `after`. In a test's result, also `error`.
+      type: object
+      additionalProperties: {type: [string, boolean, 'null']}
+    NewContacts:
+      type: object
+      properties:
+        contacts: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/Contact'}}
+    Contacts:
+      type: object
+      required: [person, contacts, channels]
+      properties:
+        person: {type: string}
+        contacts: {type: array, items: {$ref: '#/components/schemas/Contact'}}
+        channels: {type: array, items: {type: string}, description: Those that this peer can use.}
+    TestResults:
+      type: object
+      required: [results]
+      properties:
+        results: {type: array, items: {$ref: '#/components/schemas/Contact'}}
+    CalendarAddress:
+      type: object
+      required: [url]
+      properties:
+        url: {type: [string, 'null']}
     AlertGroup:
       description: The webhook body of Alertmanager or Grafana.
       type: object
@@ -837,6 +1151,7 @@ components:
               lead: {type: [string, 'null']}
               roles: {type: object, additionalProperties: {type: string}}
               playbook: {type: [string, 'null']}
+              page: {type: [string, 'null']}
               private: {type: boolean}
               workspace: {type: string}
     SignIn:

@@ -5,6 +5,7 @@
 #include "slack/chat/feature.h"
 #include "slack/install/feature.h"
 #include "slack/models/feature.h"
+#include "slack/paging/feature.h"
 #include "slack/persona/feature.h"
 #include "slack/webhooks/feature.h"
 
@@ -31,6 +32,7 @@ Features make_features(const std::vector<WebhookEndpoint>& webhooks) {
   features.push_back(std::move(read_models));
   features.push_back(alerts::make_alert_feature());
   webhooks::add_features(features, webhooks);
+  features.push_back(paging::make_feature());
   features.push_back(persona::make_feature());
   features.push_back(install::make_feature(scopes_of(features)));  // Must stay last.
   return features;

@@ -71,6 +71,9 @@ enum class Bug {
   kSeverityNotRaised,
   kRemovedTaskGrantsAccess,
   kMembersNotReconciled,
+  kFailedPageCountsAsSent,
+  kPageSentAfterAcknowledgement,
+  kStandbySendsAtOnce,
   // node/
   kIdPerStore,
   kEffectsBeforeCommit,

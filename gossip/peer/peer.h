@@ -70,6 +70,10 @@ class Peer : public PeerLimits {
   void tell_wall(crdt::WallTime now);
   // See PeerClocks::own_error() and PeerClocks::ahead().
   [[nodiscard]] std::chrono::milliseconds clock_error(const crdt::Now& now) const;
+  // The wall clock, less its error.
+  [[nodiscard]] crdt::WallTime cluster_time(const crdt::Now& now) const {
+    return now.wall - clock_error(now);
+  }
   [[nodiscard]] std::optional<std::chrono::milliseconds> clock_ahead(const crdt::Now& now,
                                                                      const PublicKey& key) const;
   // A peer that moves the retention cutoff beyond `limit` is refused.

@@ -25,7 +25,7 @@ struct PeerLimits {
   static constexpr std::size_t kLingeringMax = 1'024;
 
   // Unconfirmed answer bytes per link. This allows 100 MB/s at a 10 ms round trip, and is an eighth
-  // of what the transport queues before it closes a slow link (node/net/peer_transport.h).
+  // of what the transport queues before it closes a slow link (node/server/peer_transport.h).
   static constexpr std::size_t kAnswerWindow = 1 << 20;
   // A Ping follows this many answer bytes. Its Pong confirms them.
   static constexpr std::size_t kAnswersAPing = 64 << 10;

@@ -38,6 +38,23 @@ crdt::Result<StoredSettings> read_stored_settings(crdt::Repository& repository) 
   return stored;
 }
 
+slack::PeerView view_of_peer(AdminContext& context) {
+  const auto utc_offset = [&lookup = context.config.utc_offset](const std::string& zone,
+                                                                crdt::WallTime time) {
+    return lookup ? lookup(zone, time) : std::nullopt;
+  };
+  return {context.now.wall,
+          context.config.app,
+          utc_offset,
+          [&context](const std::string& key) { return context.repository.copy_of(key); },
+          [&context](std::string_view prefix) {
+            return context.repository.document_keys(prefix, {}, SIZE_MAX);
+          },
+          [&context](std::string_view feature, std::uint16_t version) {
+            return context.peer != nullptr && context.peer->knows_older(feature, version);
+          }};
+}
+
 crdt::Result<void> check_apply_query(const slack::Form& query) {
   auto known =
       check_parameters(query, {"dry_run", "prune", "user", "file", "message", "wait", "timeout"});
@@ -134,20 +151,24 @@ std::string unknown_key_warning(const std::string& key) {
 
 }  // namespace
 
-std::vector<std::string> config_warnings(crdt::Repository& repository, const std::string& key,
-                                         const nlohmann::json& value) {
+crdt::Result<std::vector<std::string>> config_warnings(AdminContext& context,
+                                                       const std::string& key,
+                                                       const nlohmann::json& value) {
   for (const slack::SharedKey& shared : slack::app_hooks().shared_keys) {
     if (!shared.covers(key)) continue;
-    const auto stored = read_stored_settings(repository);
+    const auto stored = read_stored_settings(context.repository);
     if (!stored || shared.section.empty()) return {};
     nlohmann::json file;
     nlohmann::json& section = file[std::string(shared.section)];
     (shared.is_family() ? section[key.substr(shared.key.size())] : section) = value;
-    const auto plan = plan_apply(file, *stored, false);
+    const slack::PeerView peer = view_of_peer(context);
+    const auto plan = plan_apply(file, *stored, false, &peer);
+    if (plan && !plan->refusal.empty()) return crdt::Error(plan->refusal);
     return plan ? plan->warnings : std::vector{plan.error().message};
   }
-  if (!slack::to_lower(key).starts_with("incident/") || key == kAppliedKey) return {};
-  return {unknown_key_warning(key)};
+  const bool reserved = slack::to_lower(key).starts_with("incident/");
+  if (!reserved || key == kAppliedKey) return {};
+  return std::vector{unknown_key_warning(key)};
 }
 
 void serve_apply(AdminContext& context, const AdminRequest& request) {
@@ -166,8 +187,10 @@ void serve_apply(AdminContext& context, const AdminRequest& request) {
   if (!file) return refuse_file(400, file.error());
   const auto stored = read_stored_settings(context.repository);
   if (!stored) return refuse_file(503, stored.error());
-  const auto plan = plan_apply(*file, *stored, request.query.at("prune") == "true");
+  const slack::PeerView peer = view_of_peer(context);
+  const auto plan = plan_apply(*file, *stored, request.query.at("prune") == "true", &peer);
   if (!plan) return refuse_file(400, plan.error());
+  if (!plan->refusal.empty()) return refuse_file(400, crdt::Error(plan->refusal));
   const bool dry_run = request.query.at("dry_run") == "true";
   if (dry_run) return answer(context, request, describe_plan(*plan, dry_run));
   const auto row = store_plan(context, request, *plan);

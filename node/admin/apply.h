@@ -8,10 +8,11 @@
 
 namespace node {
 
-// Returns the reasons why setting this key to a valid `value` will not work as intended.
-[[nodiscard]] std::vector<std::string> config_warnings(crdt::Repository& repository,
-                                                       const std::string& key,
-                                                       const nlohmann::json& value);
+// Returns the reasons why setting this key to a valid `value` will not work as intended, or an
+// error if the cluster cannot use the value now.
+[[nodiscard]] crdt::Result<std::vector<std::string>> config_warnings(AdminContext& context,
+                                                                     const std::string& key,
+                                                                     const nlohmann::json& value);
 
 void serve_apply(AdminContext& context, const AdminRequest& request);
 

@@ -102,7 +102,7 @@ void add_differences(const std::string& path, const nlohmann::json& before,
 }  // namespace
 
 crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file, const StoredSettings& stored,
-                                   bool prune) {
+                                   bool prune, const slack::PeerView* peer) {
   const std::vector<slack::SharedKey> sections = apply_sections();
   if (const auto valid = check_top_level(file, sections); !valid) return valid.error();
   ApplyPlan plan;
@@ -115,13 +115,17 @@ crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file, const StoredSetti
                                         *value, stored, plan);
     if (!planned) return planned.error();
   }
-  slack::ApplyPreview preview{file};
+  slack::ApplyPreview preview{file, {}, peer};
   for (const auto& [key, current] : stored) preview.values[key] = slack::json_text(current.value);
   for (const PlannedChange& change : plan.changes) {
     preview.values[change.key] = slack::json_text(change.after);
   }
   for (const slack::SharedKey& shared : sections) {
     if (shared.review != nullptr) shared.review(preview, plan.warnings);
+    if (shared.admit == nullptr || peer == nullptr) continue;
+    if (const auto admitted = shared.admit(preview); !admitted) {
+      plan.refusal = admitted.error().message;
+    }
   }
   return plan;
 }

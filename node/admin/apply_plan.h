@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "crdt/base/result.h"
+#include "slack/hooks/hooks.h"
 
 namespace node {
 
@@ -33,12 +34,14 @@ struct ApplyPlan {
   std::vector<PlannedChange> changes;
   std::vector<std::string> kept;  // The paths of what the cluster has and a section does not list.
   std::vector<std::string> warnings;
+  std::string refusal;  // If not empty, why the cluster cannot use the values now.
 };
 
 // Returns the changes, or an error that starts with the JSON path of an invalid value. With
 // `prune`, it deletes what `kept` would list.
 [[nodiscard]] crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file,
-                                                 const StoredSettings& stored, bool prune);
+                                                 const StoredSettings& stored, bool prune,
+                                                 const slack::PeerView* peer = nullptr);
 
 // Returns {path, before, after} for each value that differs, descending into objects.
 [[nodiscard]] nlohmann::json differences(const PlannedChange& change);

@@ -12,11 +12,10 @@ namespace node {
 
 inline constexpr std::string_view kSessionCookie = "muster_session";
 
-// Slack's time if a recent request showed it, or else this machine's.
+// Slack's time if a recent request showed it, or else the cluster's.
 [[nodiscard]] inline crdt::WallTime admin_time(const AdminContext& context) {
   if (context.slack_now) return *context.slack_now;
-  const crdt::Now& now = context.now;
-  return context.peer == nullptr ? now.wall : now.wall - context.peer->clock_error(now);
+  return context.peer == nullptr ? context.now.wall : context.peer->cluster_time(context.now);
 }
 
 struct Identity {

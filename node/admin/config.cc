@@ -97,6 +97,7 @@ void serve_config_list(AdminContext& context, const AdminRequest& request) {
       kConfigPageKeys);
   json body = {{"keys", json::array()}};
   for (const std::string& document_key : page) {
+    if (!may_read_config(request.caller.role, document_key)) continue;
     const auto document = context.repository.copy_of(document_key);
     if (!document) return refuse(context, request, 503, document.error().message);
     if (!config_value(*document)) continue;
@@ -110,6 +111,9 @@ void serve_config_list(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_config_get(AdminContext& context, const AdminRequest& request) {
+  if (!may_read_config(request.caller.role, config_document_key(request.rest))) {
+    return refuse(context, request, 403, "only operators can read this key");
+  }
   const crdt::Document* document = find_config(context, request);
   if (document == nullptr) return;
   if (!config_value(*document)) return refuse_absent_key(context, request, *document);
@@ -129,8 +133,10 @@ void serve_config_put(AdminContext& context, const AdminRequest& request) {
   }
   if (!valid) return refuse(context, request, 400, valid.error().message + "; nothing was changed");
   const auto warnings =
-      config_warnings(context.repository, request.rest, slack::parse_json(text).value_or(nullptr));
-  change_config(context, request, std::move(text), warnings);
+      config_warnings(context, request.rest, slack::parse_json(text).value_or(nullptr));
+  if (!warnings)
+    return refuse(context, request, 400, warnings.error().message + "; nothing was changed");
+  change_config(context, request, std::move(text), *warnings);
 }
 
 void serve_config_delete(AdminContext& context, const AdminRequest& request) {

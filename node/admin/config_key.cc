@@ -58,6 +58,11 @@ std::string config_document_key(std::string_view key) {
   return std::string(kConfigDocumentPrefix).append(key);
 }
 
+bool may_read_config(slack::Role role, std::string_view document_key) {
+  return role == slack::Role::kOperator ||
+         !slack::app_hooks().is_private(document_key.substr(kConfigDocumentPrefix.size()));
+}
+
 std::optional<std::string_view> config_value(const crdt::Document& document) {
   const crdt::Leaf* winner = kConfigRegister.winner(document);
   if (winner == nullptr) return std::nullopt;

@@ -23,6 +23,8 @@ inline constexpr std::size_t kConfigKeyBytesMax = 128;  // A document's key has 
 
 [[nodiscard]] std::string config_document_key(std::string_view key);
 
+[[nodiscard]] bool may_read_config(slack::Role role, std::string_view document_key);
+
 // Returns the winning value as JSON text, or nothing if the key was never set or is deleted.
 [[nodiscard]] std::optional<std::string_view> config_value(const crdt::Document& document);
 

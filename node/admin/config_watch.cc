@@ -42,9 +42,13 @@ void serve_watch(AdminContext& context, const AdminRequest& request) {
   if (const auto valid = check_config_prefix(prefix); !valid) {
     return refuse(context, request, 400, valid.error().message);
   }
-  context.streams.open(
-      context, request,
-      {Feed::Kind::kDocuments, config_document_key(prefix), {}, read_config_change}, true);
+  const auto read = [role = request.caller.role](FeedSource& source, const std::string& key,
+                                                 std::uint64_t seq) {
+    return may_read_config(role, key) ? read_config_change(source, key, seq)
+                                      : std::vector<FeedMessage>();
+  };
+  context.streams.open(context, request,
+                       {Feed::Kind::kDocuments, config_document_key(prefix), {}, read}, true);
 }
 
 }  // namespace node

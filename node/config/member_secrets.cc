@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "node/config/config.h"
+#include "slack/features.h"
 #include "slack/json/json_reader.h"
 
 namespace node {
@@ -48,6 +49,10 @@ std::string member_secrets_text(const Config& config) {
     rest["slack"]["public_url"] = app.public_url;
     rest["client_secret"] = app.client_secret;
   }
+  for (const slack::ConfigSection& section : slack::app_hooks().config_sections) {
+    nlohmann::json copy = section.copy == nullptr ? nlohmann::json() : section.copy(app);
+    if (!copy.empty()) rest["sections"][std::string(section.key)] = std::move(copy);
+  }
   if (!app.webhooks.empty()) rest["not_copied"].push_back("webhooks");
   if (config.s3) rest["not_copied"].push_back("s3");
   return config.replica.signing_secret + '\n' + api.token + '\n' + api.app_token + '\n' +
@@ -69,6 +74,10 @@ MemberSecrets parse_member_secrets(const std::string& text) {
   for (const char* key : {"api_url", "proxy", "workspaces", "client_id", "public_url"}) {
     const nlohmann::json* value = slack::member(slack::child(*rest, "slack"), key);
     if (value != nullptr) secrets.slack_settings[key] = *value;
+  }
+  for (const slack::ConfigSection& section : slack::app_hooks().config_sections) {
+    const nlohmann::json& copy = slack::child(slack::child(*rest, "sections"), section.key);
+    if (copy.is_object()) secrets.sections[std::string(section.key)] = copy;
   }
   for (const nlohmann::json& key : slack::child(*rest, "not_copied")) {
     if (key.is_string()) secrets.not_copied.push_back(key.get<std::string>());

@@ -22,6 +22,7 @@ struct MemberSecrets {
   std::string app_token;
   std::string client_secret;
   nlohmann::json slack_settings = nlohmann::json::object();  // Keys of the `slack` section.
+  nlohmann::json sections = nlohmann::json::object();        // See slack::ConfigSection::copy.
   std::vector<std::string> not_copied;  // Other keys that the sender has set and does not send.
   bool has_settings = false;            // False if the sender runs an older release.
 };

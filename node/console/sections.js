@@ -4,6 +4,7 @@ import { clusterPage } from "./pages/cluster/page.js";
 import { IncidentPage } from "./pages/incident/page.js";
 import { IncidentListPage } from "./pages/incident_list.js";
 import { insightsPage } from "./pages/insights/page.js";
+import { onCallPage } from "./pages/on_call/page.js";
 import { personasPage } from "./pages/personas.js";
 import { h } from "./ui/dom.js";
 import { empty } from "./ui/widgets.js";
@@ -26,13 +27,14 @@ const SECTIONS = [
         ? new IncidentPage(signal, parts.slice(1).join("/"), query.get("at"))
         : new IncidentListPage(signal, query),
   },
+  { path: "on-call", title: "On-call", icon: "bell", open: onCallPage },
   { path: "insights", title: "Insights", icon: "chart", open: insightsPage },
   { path: "cluster", title: "Cluster", icon: "cluster", open: clusterPage },
   { path: "personas", title: "Personas", icon: "person", open: personasPage },
 ];
 
 /** @param {User} user */
-export const sectionsOf = (user) => (user.role === "responder" ? SECTIONS.slice(0, 1) : SECTIONS);
+export const sectionsOf = (user) => (user.role === "responder" ? SECTIONS.slice(0, 2) : SECTIONS);
 
 /** @param {Route} route */
 export const sectionAt = ({ parts }) =>

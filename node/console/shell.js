@@ -14,7 +14,7 @@ import { avatar, banner, button, iconButton } from "./ui/widgets.js";
 /** @import { Session, User } from "./api/types.js" */
 
 const SHORTCUTS = [
-  ["1 2 3 4", "Go to a section"],
+  ["1 2 3 4 5", "Go to a section"],
   ["/", "Search"],
   ["j k", "Next or previous row"],
   ["n", "Declare an incident"],
@@ -62,7 +62,7 @@ function navigation(user) {
   const current = sectionAt(currentRoute());
   return h(
     "nav",
-    { "aria-label": "Sections", class: sections.length === 1 && "single" },
+    { "aria-label": "Sections" },
     sections.map((section, index) =>
       h(
         "a",

@@ -66,6 +66,7 @@ struct HttpRequest {
   std::string origin{};                 // The Origin header, or empty.
   bool csrf = false;                    // X-Muster-CSRF is present.
   std::string reported_user{};          // The X-Muster-User header, or empty. Not authenticated.
+  std::string twilio_signature{};       // The X-Twilio-Signature header, or empty.
 
   bool operator==(const HttpRequest&) const = default;
 };

@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <iostream>
 #include <memory>
+#include <nlohmann/json.hpp>
 
 #include "node/cli/program/launcher.h"
 #include "node/demo/browser/page.h"
@@ -16,10 +17,13 @@
 #include "node/demo/harness/loopback_port.h"
 #include "node/demo/prompt/line.h"
 #include "node/demo/prompt/line_input.h"
+#include "node/demo/prompt/on_call.h"
 #include "node/demo/prompt/people.h"
 #include "node/demo/prompt/session.h"
 #include "node/demo/prompt/slack.h"
 #include "node/os/clock.h"
+#include "node/os/text_file.h"
+#include "slack/json/json_reader.h"
 
 namespace node::cli {
 namespace {
@@ -28,6 +32,7 @@ constexpr int kInterrupted = 130;  // As a shell reports an end by SIGINT.
 
 struct DemoOptions {
   std::string dir;
+  std::string settings;
   bool keep = false;
   bool serve = false;
 };
@@ -145,6 +150,25 @@ int play(const DemoOptions& options, LineInput& input, const DemoWorld& world) {
   return code;
 }
 
+// Points the peers at the fake Slack's OAuth and at the phone, and adds the user's own settings.
+crdt::Result<void> configure_peers(const DemoOptions& options, const DemoFolder& folder,
+                                   DemoCluster& cluster, const DemoPhone& phone) {
+  const auto oauth =
+      write_oauth_settings(folder.path(), "http://" + loopback_address(cluster.slack_port(1)));
+  if (!oauth) return oauth.error();
+  if (auto enabled = cluster.enable_oauth(*oauth); !enabled) return enabled;
+  cluster.add_settings({{"paging", {{"ntfy", {{"url", phone.url()}}}}}});
+  if (options.settings.empty()) return {};
+  const auto file = read_text_file(options.settings);
+  if (!file) return file.error();
+  const auto settings = slack::parse_json(without_padding(file->text));
+  if (!settings || !settings->is_object()) {
+    return crdt::Error(options.settings + ": expected a JSON object");
+  }
+  cluster.add_settings(*settings);
+  return {};
+}
+
 int demo(const DemoOptions& options) {
   LineInput input;  // Before any thread: see there.
   const auto server = find_server();
@@ -166,11 +190,10 @@ int demo(const DemoOptions& options) {
   wanted.bot_token = kDemoToken;
   const auto cluster = DemoCluster::create(wanted);
   if (!cluster) return failed(cluster.error(), kUnusable);
-  const auto oauth =
-      write_oauth_settings(folder->path(), "http://" + loopback_address((*cluster)->slack_port(1)));
-  if (!oauth) return failed(oauth.error(), kUnusable);
-  if (auto enabled = (*cluster)->enable_oauth(*oauth); !enabled) {
-    return failed(enabled.error(), kUnusable);
+  const auto phone = DemoPhone::open();
+  if (!phone) return failed(phone.error(), kUnusable);
+  if (auto done = configure_peers(options, *folder, **cluster, **phone); !done) {
+    return failed(done.error(), kUnusable);
   }
   const auto pause = [&input](std::chrono::milliseconds time) { return input.pause(time); };
   DemoPersonas personas(**cluster, **slack, pause);
@@ -182,13 +205,16 @@ int demo(const DemoOptions& options) {
                                 (*cluster)->folder_of(peer).string()));
     }
   }
+  if (auto ready = set_up_on_call((*cluster)->admin(1)); !ready) {
+    std::cerr << "The sample schedule is not set up: " << ready.error().message << "\n";
+  }
   if (auto ready = personas.set_up(); !ready) {
     if (input.interrupted()) return kInterrupted;
     std::cerr << "The sample personas are not set up: " << ready.error().message << "\n";
   }
   introduce(*folder, **cluster, *server);
   DemoControls controls(**cluster, **slack, personas);
-  const int code = play(options, input, {**cluster, **slack, personas, controls});
+  const int code = play(options, input, {**cluster, **slack, personas, controls, **phone});
   (*cluster)->stop_all();
   std::cout << "All peers have stopped." << std::endl;
   return code;
@@ -201,6 +227,8 @@ void add_demo(CLI::App& app, Action& action) {
   CLI::App* command = add_external(app, kDemoCommand);
   command->add_option("--dir", options->dir,
                       "Store the demo's data in this directory, and resume from it next time");
+  command->add_option("--settings", options->settings,
+                      "Merge this JSON file into each peer's configuration");
   command->add_flag("--keep", options->keep, "Keep the temporary directory when the demo ends");
   command->add_flag("--serve", options->serve,
                     "Keep serving the browser page after the input ends");

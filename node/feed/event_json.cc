@@ -1,8 +1,8 @@
 #include "node/feed/event_json.h"
 
 #include "slack/feature/timeline_key.h"
-#include "slack/incident/model/channel_key.h"
 #include "slack/incident/view/event_fields.h"
+#include "slack/incident/vocabulary/channel_key.h"
 #include "slack/json/json_writer.h"
 
 namespace node {

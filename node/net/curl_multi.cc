@@ -156,4 +156,17 @@ void CurlMulti::retire_stale_connections() {
   }
 }
 
+void set_curl_trust(CURL* easy, const TlsTrust& trust) {
+  const curl_ssl_ctx_callback install = [](CURL*, void* context, void* authorities) {
+    const bool installed =
+        static_cast<TlsTrust*>(authorities)->install(static_cast<SSL_CTX*>(context));
+    return installed ? CURLE_OK : CURLE_SSL_CACERT_BADFILE;
+  };
+  set_curl_option(easy, CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
+  set_curl_option(easy, CURLOPT_CAINFO, nullptr);
+  set_curl_option(easy, CURLOPT_CAPATH, nullptr);
+  set_curl_option(easy, CURLOPT_SSL_CTX_FUNCTION, install);
+  set_curl_option(easy, CURLOPT_SSL_CTX_DATA, &trust);
+}
+
 }  // namespace node

@@ -14,6 +14,7 @@
 
 #include "crdt/base/check.h"
 #include "node/net/tcp.h"
+#include "node/net/tls_trust.h"
 
 namespace node {
 
@@ -72,5 +73,8 @@ template <class Value>
 void set_curl_option(CURL* easy, CURLoption option, Value value) {
   CHECK(curl_easy_setopt(easy, option, value) == CURLE_OK);
 }
+
+// Requires TLS 1.2 and a certificate from one of these authorities. `trust` must outlive `easy`.
+void set_curl_trust(CURL* easy, const TlsTrust& trust);
 
 }  // namespace node

@@ -7,7 +7,9 @@
 #include <utility>
 
 #include "crdt/base/check.h"
+#include "node/net/aws_signature.h"
 #include "node/net/curl_multi.h"
+#include "node/os/clock.h"
 #include "slack/text/ascii.h"
 
 namespace node {
@@ -21,11 +23,6 @@ std::string lower_case(std::string_view text) {
   std::string out(text);
   std::ranges::transform(out, out.begin(), [](unsigned char c) { return std::tolower(c); });
   return out;
-}
-
-CURLcode install_trust(CURL*, void* context, void* trust) {
-  const bool installed = static_cast<TlsTrust*>(trust)->install(static_cast<SSL_CTX*>(context));
-  return installed ? CURLE_OK : CURLE_SSL_CACERT_BADFILE;
 }
 
 }  // namespace
@@ -62,8 +59,7 @@ void CurlTransfer::set_route(const std::string& proxy, const TlsTrust& trust) {
   curl_easy_setopt(easy_, CURLOPT_URL, request_.url.c_str());
   set_curl_option(easy_, CURLOPT_PROTOCOLS_STR, "http,https");
   set_curl_option(easy_, CURLOPT_DISALLOW_USERNAME_IN_URL, 1L);
-  // libcurl 8.14 refuses to sign with this option. validate() keeps dot segments out instead.
-  set_curl_option(easy_, CURLOPT_PATH_AS_IS, request_.aws_sigv4.empty() ? 1L : 0L);
+  set_curl_option(easy_, CURLOPT_PATH_AS_IS, 1L);
   // CurlMulti assumes that an idle connection receives nothing, which is not true of HTTP/2.
   set_curl_option(easy_, CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
 
@@ -72,11 +68,7 @@ void CurlTransfer::set_route(const std::string& proxy, const TlsTrust& trust) {
   set_curl_option(easy_, CURLOPT_NOPROXY, "");
   set_curl_option(easy_, CURLOPT_HTTPPROXYTUNNEL, proxy.empty() ? 0L : 1L);
 
-  set_curl_option(easy_, CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
-  set_curl_option(easy_, CURLOPT_CAINFO, nullptr);
-  set_curl_option(easy_, CURLOPT_CAPATH, nullptr);
-  set_curl_option(easy_, CURLOPT_SSL_CTX_FUNCTION, &install_trust);
-  set_curl_option(easy_, CURLOPT_SSL_CTX_DATA, &trust);
+  set_curl_trust(easy_, trust);
 }
 
 // In libcurl's header list, "Name:" removes a default header and "Name;" sends an empty one.
@@ -89,18 +81,18 @@ void CurlTransfer::set_headers() {
     add(std::string(name).append(value.empty() ? ";" : ": ").append(value));
   }
   if (!request_.bearer_token.empty()) add("Authorization: Bearer " + request_.bearer_token);
-  if (request_.aws_sigv4.empty()) {  // libcurl 7.88 would sign the removed headers.
-    add("Expect:");
-    if (request_.form.empty()) add("Content-Type:");
+  if (request_.aws) {
+    for (const auto& [name, value] : aws_signature_headers(request_, read_clock().wall)) {
+      add(std::string(name).append(": ").append(value));
+    }
   }
+  add("Expect:");
+  if (request_.form.empty()) add("Content-Type:");
   set_curl_option(easy_, CURLOPT_HTTPHEADER, headers_);
   set_curl_option(easy_, CURLOPT_USERAGENT, "muster");
-  if (!request_.user.empty()) {
+  if (!request_.user.empty() && !request_.aws) {
     set_curl_option(easy_, CURLOPT_USERNAME, request_.user.c_str());
     set_curl_option(easy_, CURLOPT_PASSWORD, request_.password.c_str());
-  }
-  if (!request_.aws_sigv4.empty()) {
-    set_curl_option(easy_, CURLOPT_AWS_SIGV4, request_.aws_sigv4.c_str());
   }
 }
 

@@ -65,6 +65,8 @@ class Sink final : public http::basic_parser<true> {
       request.origin = value;
     } else if (field == http::field::unknown && iequals(name, "Idempotency-Key")) {
       request.idempotency_key = value;
+    } else if (field == http::field::unknown && iequals(name, "X-Twilio-Signature")) {
+      request.twilio_signature = value;
     } else if (field == http::field::expect) {
       expects_continue = iequals(value, "100-continue");
     } else if (field == http::field::unknown && iequals(name, "Last-Event-ID")) {

@@ -27,11 +27,6 @@ bool is_framing_header(const std::string& name) {
          ::strcasecmp(name.c_str(), "transfer-encoding") == 0;
 }
 
-bool has_dot_segment(std::string_view url) {
-  const std::string path = std::string(url.substr(0, url.find('?'))) + '/';
-  return path.find("/./") != std::string::npos || path.find("/../") != std::string::npos;
-}
-
 }  // namespace
 
 bool is_safe_header(const std::string& name, std::string_view value) {
@@ -45,12 +40,9 @@ crdt::Result<void> validate(const WebRequest& request) {
   }
   if (has_control(request.url)) return crdt::Error("invalid URL");
   if (has_control(request.bearer_token)) return crdt::Error("invalid token");
-  if (has_control(request.aws_sigv4) || has_control(request.user) ||
-      has_control(request.password)) {
+  if (has_control(request.user) || has_control(request.password) ||
+      (request.aws && has_control(request.aws->region + request.aws->service))) {
     return crdt::Error("invalid credentials");
-  }
-  if (!request.aws_sigv4.empty() && has_dot_segment(request.url)) {
-    return crdt::Error(R"(the path of a signed request cannot contain "." or ".." as a part)");
   }
   for (const auto& [name, value] : request.headers) {
     if (!is_safe_header(name, value)) return crdt::Error("invalid header");

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cstddef>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,6 +27,11 @@ struct FormPart {
   std::string content;
   std::string filename;      // Optional.
   std::string content_type;  // Optional.
+};
+
+struct AwsScope {
+  std::string region;
+  std::string service;
 };
 
 struct WebRequest {
@@ -52,9 +58,8 @@ struct WebRequest {
   // the body of any status but 200.
   bool bounded_stream = false;
 
-  // If not empty, signs the request with AWS Signature Version 4: "aws:amz:REGION:SERVICE".
-  std::string aws_sigv4{};
-  // The access key and its secret. Without `aws_sigv4`, credentials for Basic authentication.
+  std::optional<AwsScope> aws{};  // If set, the request gets an AWS signature.
+  // The access key and its secret. Without `aws`, credentials for Basic authentication.
   std::string user{};
   std::string password{};
 };

@@ -8,11 +8,13 @@
 #include <cstring>
 #include <filesystem>
 #include <iostream>
+#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "node/os/rights.h"
 #include "node/os/secret_text.h"
 #include "node/os/text_file.h"
+#include "slack/json/json_file.h"
 
 namespace node {
 namespace {
@@ -109,6 +111,14 @@ crdt::Result<std::unique_ptr<std::fstream>> create_temporary_file() {
 crdt::Error temporary_file_error(int code) {
   return crdt::Error("cannot write a temporary file in " + temporary_dir() + ": " +
                      std::strerror(code) + "; set TMPDIR to another directory");
+}
+
+crdt::Result<nlohmann::json> read_edited_file(const std::string& path) {
+  const auto text = read_text_input(path);
+  if (!text) return text.error();
+  auto value = slack::parse_edited_file(*text);
+  if (!value) return crdt::Error(path + ": " + value.error().message);
+  return value;
 }
 
 }  // namespace node

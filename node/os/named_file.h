@@ -6,6 +6,7 @@
 
 #include <fstream>
 #include <memory>
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 
 #include "crdt/base/result.h"
@@ -34,5 +35,8 @@ struct NamedFile {
 
 // Describes a failed write to such a file. `code` is an errno.
 [[nodiscard]] crdt::Error temporary_file_error(int code);
+
+// Reads JSON or YAML. See slack::parse_edited_file(). An error names the file.
+[[nodiscard]] crdt::Result<nlohmann::json> read_edited_file(const std::string& path);
 
 }  // namespace node

@@ -12,8 +12,8 @@
 #include "gossip/crypto/secret_mark.h"
 #include "node/state/records.h"
 #include "slack/feature/timeline_key.h"
-#include "slack/incident/model/channel_key.h"
 #include "slack/incident/model/timeline.h"
+#include "slack/incident/vocabulary/channel_key.h"
 
 namespace node {
 

@@ -89,7 +89,7 @@ void FeatureHost::add_to(Status& status) const {
 }
 
 crdt::WallTime FeatureHost::cluster_time() const {
-  return core_.peer ? core_.now.wall - core_.peer->clock_error(core_.now) : core_.now.wall;
+  return core_.peer ? core_.peer->cluster_time(core_.now) : core_.now.wall;
 }
 
 crdt::WallTime FeatureHost::slack_time() const {

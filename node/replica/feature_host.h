@@ -61,6 +61,7 @@ class FeatureHost final : private slack::FeatureContext {
   bool commit(const crdt::Change& change) override;
   crdt::RequestId unique_id() override;
   std::string draw_secret() override { return core_.draw_secret(); }
+  bool calls_slack() const override { return core_.config.slack_calls; }
   crdt::Instant next_call_at(const slack::CallTarget& target) const override;
   bool call(const slack::CallTarget& target, std::string arguments,
             slack::OnCallResult on_result) override;

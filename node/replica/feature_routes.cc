@@ -69,7 +69,7 @@ void FeatureRoutes::dispatch(std::size_t feature_route, const HttpRequest& http,
   routes_[feature_route].host->serve(
       http.uuid,
       {route, *query, bearer_token(http.authorization), http.cookie, http.body, std::move(parts),
-       caller, http.idempotency_key, audit},
+       caller, http.idempotency_key, audit, http.target, http.twilio_signature},
       respond);
 }
 

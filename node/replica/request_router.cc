@@ -230,9 +230,9 @@ HttpReply RequestRouter::respond(const Delivery& delivery,
 void RequestRouter::show_ephemeral(const Delivery& delivery, const slack::ReplyTarget& to,
                                    std::string_view reply) {
   FeatureCalls& calls = routes_.find(delivery.request)->calls();
-  const auto send_direct = [&calls, to, arguments = slack::direct_arguments(to.user, reply)] {
-    calls.call_soon({to.installation, slack::kPostMessage, to.user}, arguments,
-                    [](const slack::ApiOutcome&) {});
+  const auto send_direct = [&calls, to, message = std::string(reply)] {
+    calls.call_soon({to.installation, slack::kPostMessage, to.user},
+                    slack::direct_arguments(to.user, message), [](const slack::ApiOutcome&) {});
   };
   if (to.channel.empty()) return send_direct();
   calls.call_soon({to.installation, slack::kPostEphemeral},

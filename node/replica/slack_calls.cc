@@ -47,8 +47,11 @@ void SlackCalls::watch_takeovers(crdt::Instant now) {
 crdt::Instant SlackCalls::next_at(crdt::Instant now, const slack::CallTarget& target) {
   const slack::ClusterView cluster = cluster_view(core_);
   budget_.share(cluster.reachable, cluster.peers);
+  // Its trigger expires in three seconds, so it waits for neither the budget nor an outage.
+  if (target.method == slack::kOpenView) {
+    return budget_.held_until(now, target.installation, target.method);
+  }
   crdt::Instant at = budget_.next(now, target.installation, target.method, target.channel);
-  if (target.method == slack::kOpenView) return at;  // There is no later time for it.
   const auto wait_for = [&](std::string_view method) {
     const auto outage = outages_.find({target.installation, method});
     if (outage != outages_.end()) at = std::max(at, outage->second.until);
@@ -99,8 +102,8 @@ void SlackCalls::complete(const crdt::Now& now, const ApiAnswer& answer) {
     ++unanswered_;
   } else if (outcome.verdict == ApiVerdict::kRateLimited) {
     ++rate_limited_;
-    budget_.hold(target.installation, target.method,
-                 now.steady + std::max(answer.retry_after, std::chrono::seconds(1)));
+    budget_.refused(target.installation, target.method,
+                    now.steady + std::max(answer.retry_after, std::chrono::seconds(1)));
   } else if (outcome.verdict != ApiVerdict::kDone) {
     ++refused_;
   }

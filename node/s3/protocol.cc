@@ -151,7 +151,7 @@ std::string object_url(const S3Config& config, const S3Object& object, const S3Q
 
 void add_aws_signing(WebRequest& request, std::string_view service, const std::string& region,
                      const AwsKeys& keys) {
-  request.aws_sigv4 = "aws:amz:" + region + ":" + std::string(service);
+  request.aws = {region, std::string(service)};
   request.user = keys.id;
   request.password = keys.secret;
   request.headers.emplace_back("x-amz-content-sha256", slack::sha256_hex(request.body));

@@ -83,7 +83,8 @@ crdt::Result<void> OutboundServices::open_pictures(boost::asio::io_context& io,
 PostClient& OutboundServices::post_client() {
   if (posts_) return *posts_;
   const auto trust = TlsTrust::load();
-  if (!trust) log_.write(Level::kError, "webhooks cannot use HTTPS: " + trust.error().message);
+  if (!trust)
+    log_.write(Level::kError, "webhooks and pages cannot use TLS: " + trust.error().message);
   posts_ = std::make_unique<PostClient>(
       io_, trust ? *trust : TlsTrust(), slack::app_hooks().requests_max,
       [this](PostAnswer answer) { static_cast<void>(intake_.submit(std::move(answer))); });

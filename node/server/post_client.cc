@@ -8,9 +8,18 @@ namespace node {
 
 PostClient::PostClient(boost::asio::io_context& io, TlsTrust trust, std::size_t active_max,
                        OnAnswer on_answer)
-    : on_answer_(std::move(on_answer)), web_(io, {std::move(trust), "", active_max}) {}
+    : on_answer_(std::move(on_answer)),
+      io_(io),
+      trust_(std::move(trust)),
+      web_(io, {trust_, "", active_max}) {}
 
 void PostClient::call(PostCall call) {
+  if (call.request.mail) {
+    if (!mail_) mail_.emplace(io_, trust_);
+    return mail_->send(std::move(call.request), [this, id = call.call](const auto& result) {
+      on_answer_({id, result});
+    });
+  }
   WebRequest request;
   request.method = std::move(call.request.method);
   request.url = std::move(call.request.url);

@@ -1,13 +1,15 @@
-// Performs the replica's PostCalls: HTTP requests to addresses that the operator has configured.
+// Performs the replica's PostCalls: requests and e-mail to the servers in the configuration.
 //
 // Use a client only on the loop's thread. The loop must not run after the client is destroyed.
 #pragma once
 
 #include <cstddef>
 #include <functional>
+#include <optional>
 
 #include "node/core/effects.h"
 #include "node/net/web_client.h"
+#include "node/server/mail_client.h"
 
 namespace node {
 
@@ -23,7 +25,10 @@ class PostClient {
 
  private:
   OnAnswer on_answer_;
+  boost::asio::io_context& io_;
+  TlsTrust trust_;
   WebClient web_;
+  std::optional<MailClient> mail_;  // It has threads, so it starts with the first message.
 };
 
 }  // namespace node

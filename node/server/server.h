@@ -24,13 +24,13 @@
 #include "node/engine/driver.h"
 #include "node/engine/rollback_detector.h"
 #include "node/net/http_server.h"
-#include "node/net/peer_transport.h"
 #include "node/net/tcp.h"
 #include "node/os/log.h"
 #include "node/os/service_manager.h"
 #include "node/server/descriptor_count.h"
 #include "node/server/local_store.h"
 #include "node/server/outbound.h"
+#include "node/server/peer_transport.h"
 #include "node/socket/client.h"
 
 namespace node {

@@ -9,18 +9,12 @@
 #include "crdt/repository/keyspace.h"
 #include "crdt/repository/repository.h"
 #include "node/state/records.h"
+#include "simulation/cluster/store_view.h"
 #include "simulation/disk/store_front.h"
 #include "slack/feature/timeline_key.h"
-#include "slack/webhooks/ledger.h"
 
 namespace simulation {
 namespace {
-
-// A receipt has the time of its event. After a late delivery it can expire before it is replicated.
-bool is_webhook_receipt(crdt::BytesView key) {
-  return crdt::kind_of(key) == slack::kTimelineKind &&
-         slack::timeline_document(key).starts_with(slack::webhooks::kLedgerKeyPrefix);
-}
 
 bool is_record(crdt::BytesView row) {
   return row >= crdt::keyspace::records() && row < crdt::keyspace::records_end();
@@ -203,7 +197,7 @@ void Archive::forget(const crdt::Bytes& key, const crdt::Bytes& value,
   if (!hides(horizon, key, value)) fail("only what is below the horizon is forgotten", key);
   if (std::exchange(entry.forgotten, true)) return;
   coverage_.reach(Mark::kRecordForgotten);
-  if (is_webhook_receipt(key)) return;
+  if (is_receipt(key)) return;
   const bool seen = std::all_of(nodes_.begin(), nodes_.end(),
                                 [&](const Disk* node) { return entry.had.contains(node); });
   if (!seen) fail("nothing is forgotten that somebody never had", key);

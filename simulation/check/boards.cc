@@ -59,6 +59,9 @@ std::string judge(const std::vector<const slack::fake::ChannelMessage*>& boards,
   std::string wrong;
   for (const slack::fake::ChannelMessage* board : boards) {
     wrong = judge(*board, document, wanted.peers);
+    for (std::size_t peers = 1; peers <= wanted.earlier_peers_max && !wrong.empty(); ++peers) {
+      if (judge(*board, document, peers).empty()) wrong.clear();
+    }
     if (wrong.empty()) break;
   }
   return wrong;

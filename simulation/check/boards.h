@@ -18,6 +18,9 @@ struct BoardsWanted {
   // These alone, and a second board beside a right one may be left: who posted it may be gone for
   // good, and nobody else have heard of it. Absent: all of them, and one board each.
   std::optional<std::set<std::string, std::less<>>> channels;
+  // Set if operators add and remove peers. A board states the size of the cluster at the time that
+  // it shows, and is not drawn again only because that size has changed.
+  std::size_t earlier_peers_max = 0;
 };
 
 // Returns the id in a message's metadata, or "" if it has none.

@@ -26,9 +26,12 @@ const std::vector<Clash>& clashes() {
   static const std::vector<Clash> kClashes{
       {"--replay",
        {"--seed", "--seeds", "--for", "--minutes", "--hours", "--nodes", "--members", "--faults",
-        "--store", "--personas", "--incidents", "--models", "--alerts"},
+        "--store", "--personas", "--incidents", "--models", "--alerts", "--pages"},
        "the plan in the file says it"},
       {"--alerts", {"--members", "--incidents", "--personas"}, "alerts are the main workload"},
+      {"--pages",
+       {"--members", "--incidents", "--personas", "--alerts"},
+       "pages are the main workload"},
       {"--hours", {"--minutes"}, "both say how long a run is"},
       {"--webhooks", {"--replay"}, "the plan in the file says it"},
       {"--for", {"--seeds"}, "both say when to stop"},
@@ -124,10 +127,11 @@ crdt::Result<WorkerRequest> request_of(const Arguments& arguments) {
   options.incidents = arguments.incidents.value_or(0);
   options.models = arguments.models.value_or(0);
   options.alerts = arguments.alerts.value_or(0);
+  options.pages = arguments.pages;
   // Runs skip these workloads if the injected bug needs none. The table selects them for each bug.
   const PlantedBug* bug = find_planted_bug(arguments.plant);
   const bool wanted = !arguments.planted_table && (bug == nullptr || bug->scenario.has_workload());
-  const bool by_chance = wanted && !request.exactly && options.alerts == 0;
+  const bool by_chance = wanted && !request.exactly && options.alerts + options.pages == 0;
   request.personas_by_chance = by_chance && !arguments.personas && options.incidents == 0;
   request.incidents_by_chance = by_chance && !arguments.incidents && options.personas == 0;
   request.models_by_chance = (by_chance || options.incidents > 0) && !arguments.models;
@@ -157,6 +161,7 @@ std::string replay_line(const Arguments& arguments, std::uint64_t seed) {
   if (arguments.incidents) line += " --incidents " + std::to_string(*arguments.incidents);
   if (arguments.models) line += " --models " + std::to_string(*arguments.models);
   if (arguments.alerts) line += " --alerts " + std::to_string(*arguments.alerts);
+  if (arguments.pages > 0) line += " --pages " + std::to_string(arguments.pages);
   std::array<char, 32> number{};
   if (arguments.hours > 0) {
     std::snprintf(number.data(), number.size(), " --hours %g", arguments.hours);

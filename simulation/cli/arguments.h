@@ -27,7 +27,8 @@ struct Arguments {
   std::optional<std::uint64_t> personas;   // If absent, the seed decides.
   std::optional<std::uint64_t> incidents;  // If absent, the seed decides.
   std::optional<std::uint64_t> models;     // If absent, the seed decides.
-  std::optional<std::uint64_t> alerts;     // If absent, the seed decides.
+  std::uint64_t pages = 0;
+  std::optional<std::uint64_t> alerts;  // If absent, the seed decides.
   double minutes = 10;
   double hours = 0;
   std::string wall_clock;

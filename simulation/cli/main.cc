@@ -81,6 +81,7 @@ Workloads
   --incidents 3  Users run incidents in three channels. Each request goes to several peers.
   --models 3     Operators apply, delete, replay and query read models under three names.
   --alerts 3     Three groups of alerts fire and resolve. Deliveries repeat on several peers.
+  --pages 4      Four alerts a minute page two people, whose provider fails for some peers.
 
 Examples
   muster-sim --seed 7                            one run, with details
@@ -297,6 +298,8 @@ void add_options(CLI::App& app, Arguments& to) {
       ->check(CLI::Range(std::uint64_t{0}, kModelNamesMax));
   app.add_option("--alerts", to.alerts, "groups of the alert workload; default: by seed")
       ->check(CLI::Range(std::uint64_t{0}, kAlertGroupsMax));
+  app.add_option("--pages", to.pages, "pages per minute; default: 0")
+      ->check(CLI::Range(std::uint64_t{1}, kPagesPerMinuteMax));
   app.add_option("--faults", to.faults, "the faults to inject; default: default");
   app.add_option("--store", to.store, "the nodes' store: memory (default) or lmdb");
   app.add_option("--replay", to.replay, "run the plan in this file")->check(CLI::ExistingFile);

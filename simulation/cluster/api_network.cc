@@ -151,7 +151,7 @@ slack::fake::WebReply ApiNetwork::perform(ExecutedCall& sent) {
   const node::ApiCall& call = sent.call;
   slack::fake::WebReply reply = slack_.perform(kRunBegins + scheduler_.now(), call.method,
                                                call.body, call.token, call.image, call.url);
-  if (reply.status == 429) ++limits_met_;
+  if (reply.status == 429) ++rate_limited_[std::string(call.method)];
   if (!observers_.empty()) sent.response = reply.body;
   for (const auto& observer : observers_) observer(sent);
   return reply;
@@ -178,9 +178,15 @@ void ApiNetwork::check_manners(Duration length, Verdict& verdict) const {
   if (!impatient_.empty()) {
     verdict.fail({"safety", "nobody calls before Slack allows it", impatient_, now});
   }
-  if (limits_met_ * 10min > kLimitedMax * (10min + length)) {
+  std::uint64_t refused = 0;
+  std::string methods;
+  for (const auto& [method, count] : rate_limited_) {
+    refused += count;
+    methods.append(" ").append(method).append("=").append(std::to_string(count));
+  }
+  if (refused * 10min > kLimitedMax * (10min + length)) {
     verdict.fail({"bounds", "nodes keep to what Slack allows",
-                  std::to_string(limits_met_) + " calls were refused for that", now});
+                  std::to_string(refused) + " calls were rate-limited:" + methods, now});
   }
 }
 

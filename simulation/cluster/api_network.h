@@ -94,7 +94,8 @@ class ApiNetwork {
   std::vector<std::function<void(const ExecutedCall&)>> observers_;
   OnSending on_sending_;
   std::uint64_t calls_ = 0;
-  std::uint64_t limits_met_ = 0;  // Calls that Slack refused because they came too often.
+  // Calls that Slack refused because they came too often, by method.
+  std::map<std::string, std::uint64_t> rate_limited_;
   struct Hush {
     Time from{};
     Time until{};

@@ -407,7 +407,13 @@ void Cluster::perform(Node& node, node::Effects&& effects) {
   }
   for (node::PostCall& call : effects.posts) {
     note(node, "posts a webhook", call.request.body);
-    webhooks_.post(node.index, std::move(call), on_answer);
+    if (call.request.url != kPagerUrl) {
+      webhooks_.post(node.index, std::move(call), on_answer);
+      continue;
+    }
+    pager_(node.index, call.request, [on_answer, id = call.call](const slack::HttpResult& result) {
+      on_answer(node::PostAnswer{id, result});
+    });
   }
   for (node::Notice& notice : effects.notices) {
     note(node, "notes", notice.text);

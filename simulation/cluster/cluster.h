@@ -103,6 +103,9 @@ class Cluster final : private NetworkUser {
 
   // --- what others do ---
   void request(NodeIndex node, node::HttpRequest request, OnReply on_reply);
+  // Takes the requests to kPagerUrl.
+  using Pager = std::function<void(NodeIndex, const slack::HttpCall&, slack::OnHttpResult)>;
+  void set_pager(Pager pager) { pager_ = std::move(pager); }
 
   // --- what happens to it ---
   void start(NodeIndex node);
@@ -193,6 +196,7 @@ class Cluster final : private NetworkUser {
   Network network_;
   ApiNetwork api_;
   WebhookReceiver webhooks_{options_, scheduler_};
+  Pager pager_;
   std::vector<std::unique_ptr<Node>> nodes_;
   std::uint64_t next_exchange_ = 1;
   std::size_t queue_max_ = 0;

@@ -151,7 +151,7 @@ Outline outline_of(node::Store& store) {
 std::map<crdt::RequestId, std::size_t> StoreView::told(std::string_view except) const {
   std::map<crdt::RequestId, std::size_t> counts;
   for (const auto& [key, value] : timeline) {
-    if (slack::incident::is_activity(value) || key.starts_with("twebhook/")) continue;
+    if (slack::incident::is_activity(value) || is_receipt(key)) continue;
     if (!except.empty() && key.starts_with(except)) continue;
     if (const auto request = request_of(key)) ++counts[*request];
   }

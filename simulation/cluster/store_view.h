@@ -41,6 +41,11 @@ struct StoreView {
   [[nodiscard]] std::map<crdt::RequestId, std::vector<slack::incident::Detail>> details() const;
 };
 
+// Whether a record says that an outbox has sent a message.
+[[nodiscard]] inline bool is_receipt(crdt::BytesView key) {
+  return key.starts_with("twebhook/") || key.starts_with("tpaging/outbox/");
+}
+
 // REQUIRES no open transaction.
 [[nodiscard]] StoreView view_of(node::Store& store);
 // The first document, record or path that one has and the other has not, or not so. Empty where

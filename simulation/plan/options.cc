@@ -115,6 +115,7 @@ void for_each_option(Subject& options, Field field) {
   if (!std::is_const_v<Subject> || options.incidents > 0) field("incidents", options.incidents);
   if (!std::is_const_v<Subject> || options.models > 0) field("models", options.models);
   if (!std::is_const_v<Subject> || options.alerts > 0) field("alerts", options.alerts);
+  if (!std::is_const_v<Subject> || options.pages > 0) field("pages", options.pages);
   if (std::is_const_v<Subject> && options.personas == 0) return;  // Not printed, but parsed.
   field("personas", options.personas);
   field("persona_queue", options.persona_queue);
@@ -133,8 +134,8 @@ bool in_range(const Options& options) {
          (options.keep == 0us || options.keep >= 3min) && options.slack_calls <= 1 &&
          options.personas <= kPersonasMax && options.persona_queue > 0 &&
          options.models <= kModelNamesMax && options.incidents <= kIncidentsMax &&
-         options.alerts <= kAlertGroupsMax &&
-         (options.incidents + options.alerts == 0 || options.keep == 0us) &&
+         options.alerts <= kAlertGroupsMax && options.pages <= kPagesPerMinuteMax &&
+         (options.incidents + options.alerts + options.pages == 0 || options.keep == 0us) &&
          (options.personas + options.incidents == 0 || options.slack_calls == 1);
 }
 

@@ -144,6 +144,7 @@ struct Options {
   std::uint64_t incidents = 0;            // Channels of the incident workload.
   std::uint64_t models = 0;               // Names under which operators declare read models.
   std::uint64_t alerts = 0;               // Groups of the alert workload.
+  std::uint64_t pages = 0;                // Per minute, in the paging workload.
   StoreKind store = StoreKind::kMemory;
   std::set<FaultKind> faults;
 
@@ -160,6 +161,7 @@ inline constexpr std::uint64_t kPersonasMax =
 inline constexpr std::uint64_t kIncidentsMax = 20;    // With more, each channel gets few steps.
 inline constexpr std::uint64_t kModelNamesMax = 32;   // A cluster runs no more models.
 inline constexpr std::uint64_t kAlertGroupsMax = 20;  // With more, nearly all are capped.
+inline constexpr std::uint64_t kPagesPerMinuteMax = 20;
 inline constexpr Duration kLengthMax = 24h;
 
 // Where records are kept for minutes, nobody may send anything again after more than this: in

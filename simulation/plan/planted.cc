@@ -207,6 +207,24 @@ constexpr std::array kBugs{
                "a private channel's members are read only once, so a missed event has no remedy",
                "",
                {.alerts = 3}},
+    PlantedBug{Bug::kFailedPageCountsAsSent,
+               "failed-page-counts-as-sent",
+               "slack",
+               "a message that one peer could not send is tried by no other",
+               "",
+               {.pages = 4}},
+    PlantedBug{Bug::kPageSentAfterAcknowledgement,
+               "page-sent-after-acknowledgement",
+               "slack",
+               "a message that was waiting is sent although its page has been acknowledged",
+               "",
+               {.pages = 4}},
+    PlantedBug{Bug::kStandbySendsAtOnce,
+               "standby-sends-at-once",
+               "slack",
+               "every peer sends a page without waiting for the responsible one",
+               "",
+               {.pages = 4}},
     // node/
     PlantedBug{Bug::kIdPerStore, "id-per-store", "node",
                "Riak kv679: a replica id belongs to a store instead of a process, so dots are "
@@ -251,6 +269,7 @@ Options BugScenario::applied_to(Options options) const {
   options.incidents = incidents;
   options.models = models;
   options.alerts = alerts;
+  options.pages = pages;
   return options;
 }
 
@@ -265,6 +284,7 @@ std::string BugScenario::flags() const {
   add("--incidents", incidents);
   add("--models", models);
   add("--alerts", alerts);
+  add("--pages", pages);
   if (store == StoreKind::kLmdb) text += " --store lmdb";
   return text.erase(0, 1);
 }

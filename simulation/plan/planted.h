@@ -20,9 +20,12 @@ struct BugScenario {
   std::uint64_t incidents = 0;
   std::uint64_t models = 0;
   std::uint64_t alerts = 0;
+  std::uint64_t pages = 0;
   StoreKind store = StoreKind::kMemory;
 
-  [[nodiscard]] bool has_workload() const { return personas + incidents + models + alerts > 0; }
+  [[nodiscard]] bool has_workload() const {
+    return personas + incidents + models + alerts + pages > 0;
+  }
   // A scenario that has members or a workload replaces those of `options`.
   [[nodiscard]] Options applied_to(Options options) const;
   // Returns the same as command-line flags, or "" for the default scenario.

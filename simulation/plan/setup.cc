@@ -136,6 +136,7 @@ node::ReplicaConfig config_of(const Options& options, NodeIndex node, const Setu
   if (options.faults.contains(FaultKind::kMove)) gossip.seeds = {kSeedName};
   if (options.personas > 0) enable_personas(options, config);
   config.app.webhooks = webhook_endpoints(options);
+  if (options.pages > 0) config.app.paging.webhook.url = kPagerUrl;
   if (options.keep == 0us) return config;
   config.retention.keep = duration_cast<std::chrono::seconds>(options.keep);
   config.retention.step = kHorizonStep;

@@ -18,6 +18,8 @@
 
 namespace simulation {
 
+inline constexpr const char* kPagerUrl = "https://pager.test/page";
+
 // Opens every node's status to whoever checks it, and all of it to its operators.
 inline constexpr const char* kReaderToken = "checker.simulation";
 inline constexpr const char* kOperatorToken = "operator.simulation";

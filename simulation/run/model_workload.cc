@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "crdt/repository/local_rows.h"
+#include "simulation/check/bounds.h"
 #include "simulation/check/equality.h"
 #include "simulation/incident/reference_table.h"
 #include "simulation/plan/models.h"
-#include "simulation/run/bounds.h"
 #include "slack/json/json_reader.h"
 #include "slack/models/rows.h"
 

@@ -9,6 +9,7 @@
 #include "simulation/check/archive.h"
 #include "simulation/check/beliefs.h"
 #include "simulation/check/boards.h"
+#include "simulation/check/bounds.h"
 #include "simulation/check/cursor_watch.h"
 #include "simulation/check/equality.h"
 #include "simulation/check/oracle.h"
@@ -16,7 +17,6 @@
 #include "simulation/cluster/nemesis.h"
 #include "simulation/cluster/shared_secrets.h"
 #include "simulation/operators/operators.h"
-#include "simulation/run/bounds.h"
 #include "simulation/run/diagram_watch.h"
 #include "simulation/run/equipment.h"
 #include "simulation/run/liars.h"
@@ -210,7 +210,7 @@ class Runner {
     // After a lost disk, a clock years ahead or a word of who was removed a board may be behind,
     // until its channel changes again.
     const bool far = plan_.options.faults.contains(FaultKind::kFarClock);
-    BoardsWanted wanted{cluster_.members(), {}};
+    BoardsWanted wanted{cluster_.members(), {}, plan_.options.members > 0 ? cluster_.size() : 0U};
     if (!nemesis_.broken().empty()) wanted = {0, channels_after_loss(plan_)};
     const bool known = wanted.channels ? !wanted.channels->empty() && nemesis_.damaged().empty()
                                        : nothing_lost() && operators_.forced_out().empty();

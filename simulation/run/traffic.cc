@@ -4,8 +4,8 @@
 
 #include "node/state/records.h"
 #include "simulation/check/boards.h"
+#include "simulation/check/bounds.h"
 #include "simulation/cluster/store_view.h"
-#include "simulation/run/bounds.h"
 #include "slack/inbound/request.h"
 #include "slack/incident/model/click.h"
 #include "slack/outbound/rate_budget.h"

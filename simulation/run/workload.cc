@@ -8,6 +8,7 @@
 #include "simulation/run/access_workload.h"
 #include "simulation/run/alert_workload.h"
 #include "simulation/run/model_workload.h"
+#include "simulation/run/paging_workload.h"
 #include "simulation/run/persona_audit.h"
 
 namespace simulation {
@@ -79,6 +80,7 @@ std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& con
   all.push_back(std::make_unique<AlertWorkload>(context.plan, context.cluster, context.scheduler,
                                                 context.verdict, context.operators));
   all.push_back(std::make_unique<AccessWorkload>(context));
+  all.push_back(std::make_unique<PagingWorkload>(context));
   all.push_back(std::make_unique<ModelWorkload>(context.plan, context.cluster, context.scheduler,
                                                 context.coverage, context.verdict,
                                                 context.operators));

@@ -69,6 +69,7 @@ crdt::Bytes Demand::encode() const {
   out.varint(rule.is_private ? 1 : 0);
   out.varint(rule.roles.size());
   for (const auto& [role, user] : rule.roles) out.short_run(role).short_run(user);
+  for (const std::string& policy : policies) out.short_run(policy);
   return out.take();
 }
 
@@ -84,6 +85,7 @@ Demand Demand::decode(crdt::BytesView bytes) {
     const std::string role(in.short_run());
     rule.roles[role] = in.short_run();
   }
+  while (in.left() > 0 && !in.bad()) demand.policies.emplace(in.short_run());
   return demand;
 }
 

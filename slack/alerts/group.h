@@ -22,7 +22,7 @@
 #include "slack/alerts/scope.h"
 #include "slack/feature/context.h"
 #include "slack/incident/model/alert_marks.h"
-#include "slack/incident/model/channel_key.h"
+#include "slack/incident/vocabulary/channel_key.h"
 
 namespace slack::alerts {
 
@@ -42,8 +42,9 @@ struct EpisodeRecord {
 
 // What an alert asks of its incident.
 struct Demand {
-  std::string severity{};  // A name, or "" for none.
-  Rule rule{};             // Without `match`.
+  std::string severity{};            // A name, or "" for none.
+  Rule rule{};                       // Without `match` and `page`.
+  std::set<std::string> policies{};  // To page.
 
   [[nodiscard]] crdt::Bytes encode() const;
   [[nodiscard]] static Demand decode(crdt::BytesView bytes);

@@ -6,6 +6,7 @@
 #include "slack/alerts/rules.h"
 #include "slack/incident/hooks.h"
 #include "slack/json/json_reader.h"
+#include "slack/oncall/review.h"
 #include "slack/text/typed_text.h"
 
 namespace slack::alerts {
@@ -128,10 +129,29 @@ void review_rules(const ApplyPreview& preview, std::vector<std::string>& warning
     const Rule& rule = rules->rules[i];
     const std::string path = in_section(rule_path(i));
     warn_unless_severity(*settings, path + ".severity", rule.severity, warnings);
+    oncall::warn_unless_pageable(preview, path + ".page", rule.page, warnings);
+    const std::string schedule = std::string(oncall::kScheduleKeys) + rule.lead_schedule;
+    if (!rule.lead_schedule.empty() && preview.value(schedule) == "null") {
+      warnings.push_back(path + ".lead: there is no schedule \"" + rule.lead_schedule + '"');
+    }
     const std::string key = std::string(kPlaybookKeyPrefix) + rule.playbook;
     if (rule.playbook.empty() || preview.value(key) != "null") continue;
     warnings.push_back(path + ".playbook: there is no playbook \"" + rule.playbook + '"');
   }
+}
+
+crdt::Result<void> admit_rules(const ApplyPreview& preview) {
+  const auto rules = parse_rules(preview.value(kRulesKey));
+  if (!rules || !oncall::has_peer_without_paging(preview)) return {};
+  const auto is_new = [](const Rule& rule) {
+    return !rule.page.empty() || !rule.lead_schedule.empty();
+  };
+  if (std::ranges::none_of(rules->rules, is_new) ||
+      std::ranges::none_of(rules->rules, &Rule::is_private))
+    return {};
+  return crdt::Error(
+      "$.alerts: some peers run a release without paging. They would ignore these rules, and give "
+      "private alerts public channels; upgrade them first");
 }
 
 // Release 0.2.0 has accepted what is refused now.
@@ -156,7 +176,8 @@ Hooks alert_hooks() {
   return {.shared_keys = {{.key = kRulesKey,
                            .validate = validate_rules,
                            .section = "alerts",
-                           .review = review_rules}},
+                           .review = review_rules,
+                           .admit = admit_rules}},
           .health_checks = {{"/config?prefix=incident/alerts", check_stored_rules}}};
 }
 

@@ -12,6 +12,7 @@
 #include "slack/alerts/unmatched.h"
 #include "slack/alerts/wording.h"
 #include "slack/incident/view/phrases.h"
+#include "slack/oncall/roster.h"
 
 namespace slack::alerts {
 namespace {
@@ -74,6 +75,19 @@ crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, con
   return own;
 }
 
+Demand demand_of(const Intake& intake, const Alert& alert) {
+  const Rule& rule = intake.rules.rule_for(alert.labels);
+  const Severity* severity = severity_for(intake.recording.settings, rule, alert.labels);
+  Demand demand{severity == nullptr ? "" : severity->name,
+                {.playbook = rule.playbook,
+                 .lead = lead_of(intake, rule),
+                 .roles = rule.roles,
+                 .workspace = rule.workspace,
+                 .is_private = rule.is_private}};
+  if (!rule.page.empty()) demand.policies.insert(rule.page);
+  return demand;
+}
+
 class BatchIntake {
  public:
   BatchIntake(const Intake& intake, const Payload& payload, const Batch& batch, Group group)
@@ -126,14 +140,17 @@ class BatchIntake {
     return fresh;
   }
 
-  // The most severe come first. An alert that people have closed no longer demands a severity.
+  // The most severe come first. An alert that people have closed no longer demands a severity
+  // or a page.
   std::vector<std::pair<const Alert*, Demand>> rank(const Alerts& alerts) {
     std::vector<std::pair<const Alert*, Demand>> ranked;
     ranked.reserve(alerts.size());
     for (const Alert* alert : alerts) {
       Demand& demand = ranked.emplace_back(alert, demand_of(intake_, *alert)).second;
       for (const Episode& episode : recorder_.group().episodes) {
-        if (episode.closed_at && was_seen(episode, alert->id)) demand.severity.clear();
+        if (!episode.closed_at || !was_seen(episode, alert->id)) continue;
+        demand.severity.clear();
+        demand.policies.clear();
       }
     }
     std::ranges::stable_sort(ranked, {}, [&](const auto& one) {
@@ -218,6 +235,7 @@ class BatchIntake {
                  batch_.is_private ? "A private group" : summary_text(alerts),
                  {highest_demand(alerts).severity}};
     entry.demand.rule.workspace = batch_.workspace;
+    for (auto& [alert, demand] : rank(alerts)) entry.demand.policies.merge(demand.policies);
     const Episode* open = summary.group().open_episode();
     const bool was_listed = open != nullptr && open->firings.contains(entry.id);
     const ChannelId incident = add_to_summary(summary, intake_.rules.storm, entry, ids_of(alerts));
@@ -279,25 +297,23 @@ std::string_view action_name(IntakeAction action) {
   return kNames.at(static_cast<std::size_t>(action));
 }
 
-Demand demand_of(const Intake& intake, const Alert& alert) {
-  const Rule& rule = intake.rules.rule_for(alert.labels);
-  const Severity* severity = severity_for(intake.recording.settings, rule, alert.labels);
-  return {severity == nullptr ? "" : severity->name,
-          {.playbook = rule.playbook,
-           .lead = rule.lead,
-           .roles = rule.roles,
-           .workspace = rule.workspace,
-           .is_private = rule.is_private}};
+std::string lead_of(const Intake& intake, const Rule& rule) {
+  if (rule.lead_schedule.empty()) return rule.lead;
+  const auto [known, added] = intake.on_call.try_emplace(rule.lead_schedule);
+  oncall::Roster roster(intake.recording.context);
+  if (added) known->second = roster.on_call(rule.lead_schedule, roster.peer().now);
+  return known->second;
 }
 
 crdt::Result<Receipt> receive(const Intake& intake, const Payload& payload) {
+  const crdt::WallTime now = intake.recording.context.slack_time();
   Receipt receipt;
   for (Batch& batch : split_by_destination(intake.rules, payload)) {
     auto group = find_group(intake, payload, batch);
     if (!group) return group.error();
     std::deque<Alert> resumed;
     for (const Alert*& alert : batch.firing) {
-      const FiringId id = current_firing(*group, alert->id, intake.recording.context.slack_time());
+      const FiringId id = current_firing(*group, alert->id, now);
       if (id == alert->id) continue;
       resumed.emplace_back(*alert).id = id;
       alert = &resumed.back();

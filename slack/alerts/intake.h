@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -27,12 +28,14 @@ struct Intake {
   Recording recording;
   const Rules& rules;
   std::string token;  // The name of the sender's token. Each sender has groups of its own.
+  mutable std::map<std::string, std::string> on_call{};  // Caches lead_of(), by schedule.
 };
 
 // The version of the feature from which groups are kept apart by token.
 inline constexpr std::uint16_t kTokenGroupsVersion = 2;
 
-[[nodiscard]] Demand demand_of(const Intake& intake, const Alert& alert);
+// Returns the lead that the rule appoints now, or "".
+[[nodiscard]] std::string lead_of(const Intake& intake, const Rule& rule);
 
 // After an error, part of the delivery may be stored. Repeating it completes the rest.
 [[nodiscard]] crdt::Result<Receipt> receive(const Intake& intake, const Payload& payload);

@@ -6,8 +6,8 @@
 
 #include "slack/alerts/scope.h"
 #include "slack/feature/context.h"
-#include "slack/incident/model/channel_key.h"
 #include "slack/incident/settings/settings.h"
+#include "slack/incident/vocabulary/channel_key.h"
 
 namespace slack::alerts {
 

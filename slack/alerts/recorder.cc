@@ -5,6 +5,7 @@
 #include "crdt/base/planted.h"
 #include "slack/alerts/demands.h"
 #include "slack/alerts/episodes.h"
+#include "slack/alerts/pages.h"
 #include "slack/feature/packed.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/settings/store.h"
@@ -28,9 +29,8 @@ crdt::Rank rank_of_new_episode(const crdt::Edit& edit) {
 
 Recorder::Recorder(Recording recording, Group group)
     : recording_(std::move(recording)),
-      context_(recording_.context),
       group_(std::move(group)),
-      now_(std::chrono::floor<std::chrono::seconds>(context_.slack_time())) {}
+      now_(std::chrono::floor<std::chrono::seconds>(recording_.context.slack_time())) {}
 
 Episode& Recorder::open(const Report& first, const std::string& title,
                         const std::vector<FiringId>& firings) {
@@ -50,14 +50,14 @@ Episode& Recorder::open(const Report& first, const std::string& title,
       if (suffices(*known)) return *known;
       continue;
     }
-    const auto stored = load_episode(context_, id);
+    const auto stored = load_episode(recording_.context, id);
     failed_ |= !stored;
     if (stored && *stored) {
       if (suffices(**stored)) return add_episode(**stored, id, start);
       continue;
     }
     const crdt::RequestId request = crdt::planted(crdt::Bug::kOpeningOverwritesEdits)
-                                        ? context_.unique_id()
+                                        ? recording_.context.unique_id()
                                         : crdt::request_id_of({"alert opening", id.name()});
     const Demand demand = feasible(first.demand);
     write(id, request, [&](Draft& draft) {
@@ -87,8 +87,9 @@ Demand Recorder::feasible(Demand demand) {
   if (!is_more_severe(recording_.settings, demand.severity, "")) demand.severity.clear();
   std::string& playbook = demand.rule.playbook;
   if (!playbook.empty() &&
-      std::ranges::count(read_playbooks(context_), playbook, &Playbook::name) == 0) {
-    context_.warn("an alert rule names the playbook " + playbook + ", which does not exist");
+      std::ranges::count(read_playbooks(recording_.context), playbook, &Playbook::name) == 0) {
+    recording_.context.warn("an alert rule names the playbook " + playbook +
+                            ", which does not exist");
     playbook.clear();
   }
   return demand;
@@ -98,6 +99,7 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
                                      std::size_t listed_max) {
   std::vector<FiringId> listed;
   std::vector<FiringId> unlisted;
+  std::map<std::string, std::string> unlisted_pages;  // Texts by policy.
   std::string highest = highest_severity(recording_.settings, episode);
   const auto ended = static_cast<std::size_t>(std::ranges::count_if(
       episode.firings, [](const auto& firing) { return firing.second.end.has_value(); }));
@@ -108,6 +110,9 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
       highest = report.demand.severity;
     } else if (episode.firings.size() >= room) {
       unlisted.push_back(report.id);
+      for (const std::string& policy : report.demand.policies) {
+        unlisted_pages.emplace(policy, report.text);
+      }
       continue;
     }
     const std::string name = report.id.text();
@@ -117,6 +122,14 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
     episode.firings.emplace(report.id, Firing{now_, {}, report.demand});
     listed.push_back(report.id);
     count("alerts_fired");
+    for (const std::string& policy : report.demand.policies) {
+      page(episode, policy + ' ' + name,
+           [&](Draft& draft) { page_for_firing(draft, policy, report.id, report.text); });
+    }
+  }
+  for (const auto& wanted : unlisted_pages) {
+    page(episode, wanted.first,
+         [&](Draft& draft) { page_for_unlisted(draft, wanted.first, wanted.second); });
   }
   mark(episode, listed);
   return unlisted;
@@ -168,6 +181,9 @@ bool Recorder::end(const Ending& ending) {
       remember('r', episode, id.text(), pack(ending.end));
       firing.end = ending.end;
       count("alerts_resolved");
+      if (!firing.demand || firing.demand->policies.empty()) continue;
+      update(episode.incident.incident_key(),
+             [&id = id](crdt::Edit& edit) { end_firing_in_pages(edit, id); });
     }
   }
   return listed;
@@ -196,17 +212,29 @@ void Recorder::write(const ChannelId& id, const crdt::RequestId& request,
     if (draft.changed()) changed_ = id;
     if (recording_.dry_run) draft.refuse({});
   };
-  const auto refusal = commit_draft(context_, situation_of(context_, id, recording_.settings),
-                                    {request, recording_.actor, now_}, attempt);
+  const auto refusal =
+      commit_draft(recording_.context, situation_of(recording_.context, id, recording_.settings),
+                   {request, recording_.actor, now_}, attempt);
   failed_ = refusal && !recording_.dry_run;
 }
 
+// A page's id includes the episode, because an alert that nobody saw pages again in the next one.
+void Recorder::page(const Episode& episode, const std::string& cause,
+                    const std::function<void(Draft&)>& change) {
+  if (failed_ || recording_.dry_run || episode.closed_at || !episode.declared) return;
+  const RequestOrigin origin{crdt::request_id_of({"alert page", episode.incident.name(), cause}),
+                             recording_.actor, now_};
+  failed_ = !commit_writes(recording_.context,
+                           situation_of(recording_.context, episode.incident, recording_.settings),
+                           origin, change);
+}
+
 void Recorder::update(const std::string& key, const std::function<void(crdt::Edit&)>& change) {
-  if (!failed_ && !recording_.dry_run) failed_ = !context_.update(key, now_, change);
+  if (!failed_ && !recording_.dry_run) failed_ = !recording_.context.update(key, now_, change);
 }
 
 void Recorder::count(std::string_view counter) {
-  if (!recording_.dry_run) context_.count(counter);
+  if (!recording_.dry_run) recording_.context.count(counter);
 }
 
 // An incident that was forgotten must not get alert text again.
@@ -234,8 +262,9 @@ std::string Recorder::find_event(const Episode& episode, EventType type,
                                  const std::string& subject) {
   const auto [history, is_new] = histories_.try_emplace(episode.incident);
   if (is_new) {
-    const auto document = context_.copy_of(episode.incident.incident_key());
-    auto read = document ? load_history(context_, episode.incident, *document) : document.error();
+    const auto document = recording_.context.copy_of(episode.incident.incident_key());
+    auto read =
+        document ? load_history(recording_.context, episode.incident, *document) : document.error();
     if (read) history->second = *std::move(read);
   }
   for (const Activity& activity : history->second) {

@@ -53,7 +53,8 @@ class Recorder {
   Episode& open(const Report& first, const std::string& title,
                 const std::vector<FiringId>& firings);
   // Puts the firings that the episode lacks on its timeline, until `listed_max` of them are firing,
-  // and then only those that are more severe than all before. Returns the others.
+  // and then only those that are more severe than all before. Pages their policies. Returns
+  // the firings that are left out.
   std::vector<FiringId> list(Episode& episode, const std::vector<Report>& reports,
                              std::size_t listed_max);
   // Adds marks to the incident, which closing it will set.
@@ -83,6 +84,8 @@ class Recorder {
   [[nodiscard]] Demand feasible(Demand demand);
   void write(const ChannelId& id, const crdt::RequestId& request,
              const std::function<void(Draft&)>& change);
+  void page(const Episode& episode, const std::string& cause,
+            const std::function<void(Draft&)>& change);
   void update(const std::string& key, const std::function<void(crdt::Edit&)>& change);
   void count(std::string_view counter);
   void add_event(const Episode& episode, const std::string& mark, Event event);
@@ -91,7 +94,6 @@ class Recorder {
                                        const std::string& subject);
 
   Recording recording_;
-  FeatureContext& context_;
   Group group_;
   crdt::WallTime now_;  // In whole seconds, like the times of the changes that people make.
   std::vector<std::pair<std::string, std::string>> entries_;  // Paths and values to store.

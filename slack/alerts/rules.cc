@@ -8,6 +8,7 @@
 #include "slack/incident/grammar/command.h"
 #include "slack/json/json_reader.h"
 #include "slack/json/value_reader.h"
+#include "slack/oncall/values.h"
 #include "slack/text/ascii.h"
 #include "slack/text/unicode.h"
 #include "slack/text/utf8.h"
@@ -52,7 +53,12 @@ std::vector<std::string> read_patterns(const ValueReader& value) {
 
 void read_people(const ValueReader& item, Rule& rule) {
   constexpr std::string_view kPerson = R"(the id of a user or a user group, such as "U012AB3CD")";
-  if (item["lead"].present()) rule.lead = read_slack_id(item["lead"], "UWS", kPerson);
+  if (item["lead"].json().is_object()) {
+    item["lead"].expect_keys({"schedule"});
+    rule.lead_schedule = oncall::read_name(item["lead"]["schedule"]);
+  } else if (item["lead"].present()) {
+    rule.lead = read_slack_id(item["lead"], "UWS", kPerson);
+  }
   for (const std::string& key : item["roles"].keys()) {
     const ValueReader holder = item["roles"][key];
     const std::string role = casefold(trim(key));
@@ -71,7 +77,7 @@ void read_people(const ValueReader& item, Rule& rule) {
 Rule read_rule(const ValueReader& item) {
   if (!item.present()) item.fail("expected an object");
   item.expect_keys(
-      {"ignore", "lead", "match", "playbook", "private", "roles", "severity", "workspace"});
+      {"ignore", "lead", "match", "page", "playbook", "private", "roles", "severity", "workspace"});
   Rule rule;
   for (const std::string& label : item["match"].keys()) {
     rule.match[std::string(trim(label))] = read_patterns(item["match"][label]);
@@ -87,9 +93,12 @@ Rule read_rule(const ValueReader& item) {
     rule.workspace =
         read_slack_id(item["workspace"], "T", R"(a workspace's id, such as "T012AB3CD")");
   }
+  if (item["page"].present()) rule.page = oncall::read_name(item["page"]);
+  if (rule.ignore && !rule.page.empty())
+    item["page"].fail("a rule that ignores alerts cannot page");
   read_people(item, rule);
   const bool has_user =
-      is_user_id(rule.lead) ||
+      is_user_id(rule.lead) || !rule.lead_schedule.empty() ||
       std::ranges::any_of(rule.roles, [](const auto& role) { return is_user_id(role.second); });
   if (rule.is_private && !has_user) {
     item["private"].fail(R"(nobody could see the incident; name a user in "lead" or "roles")");

@@ -10,8 +10,8 @@
 
 #include "slack/alerts/payload.h"
 #include "slack/alerts/scope.h"
-#include "slack/incident/model/channel_key.h"
 #include "slack/incident/settings/settings.h"
+#include "slack/incident/vocabulary/channel_key.h"
 
 namespace slack::alerts {
 
@@ -30,6 +30,8 @@ struct Rule {
   std::map<std::string, std::string> roles;  // Users by role.
   std::string workspace{kDefaultWorkspace};
   bool is_private = false;
+  std::string page{};           // A policy.
+  std::string lead_schedule{};  // In place of `lead`: whoever is on call.
 };
 
 // Alerts open at most `incidents` incidents in any `period`.

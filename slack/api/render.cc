@@ -1,5 +1,6 @@
 #include "slack/api/render.h"
 
+#include "slack/inbound/slash_command.h"
 #include "slack/incident/model/click.h"
 #include "slack/incident/model/notice_record.h"
 #include "slack/incident/view/phrases.h"
@@ -156,6 +157,29 @@ nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<cr
   }
   for (const Conflict& one : at ? std::vector<Conflict>() : open_conflicts(document)) {
     out["conflicts"].push_back(conflict(document, one));
+  }
+  out["pages"] = nlohmann::json::array();
+  for (const Page& one : at ? std::vector<Page>() : read_pages(document)) {
+    out["pages"].push_back(page(one, incident.open()));
+  }
+  return out;
+}
+
+nlohmann::json Renderer::page(const Page& page, bool open) {
+  const char* state = page.exhausted ? "unanswered" : "escalating";
+  if (page.stopped || !open) state = "stopped";
+  if (!page.acknowledgements.empty()) state = "acknowledged";
+  const std::string& target = page.start.target;
+  nlohmann::json out = {{"id", page.id},
+                        {"state", state},
+                        {"policy", text_or_null(is_user_id(target) ? "" : target)},
+                        {"started_at", timestamp_text(page.start.at)},
+                        {"started_by", person(page.start.by)},
+                        {"people", nlohmann::json::array()},
+                        {"acknowledgements", nlohmann::json::array()}};
+  for (const std::string& user : page.people()) out["people"].push_back(person(user));
+  for (const Acknowledgement& one : page.acknowledgements) {
+    out["acknowledgements"].push_back({{"by", person(one.by)}, {"at", timestamp_text(one.at)}});
   }
   return out;
 }

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/api/call.h"
+#include "slack/incident/model/pages.h"
 #include "slack/incident/model/tasks.h"
 #include "slack/outbound/markup.h"
 
@@ -30,6 +31,7 @@ class Renderer {
 
  private:
   [[nodiscard]] nlohmann::json conflict(const crdt::Document& document, const Conflict& conflict);
+  [[nodiscard]] nlohmann::json page(const Page& page, bool open);
 
   const Settings& settings_;
   users::NameCache names_;

@@ -4,6 +4,7 @@
 #include "slack/api/render.h"
 #include "slack/api/transaction.h"
 #include "slack/incident/change/apply.h"
+#include "slack/incident/on_call_command.h"
 #include "slack/incident/respond.h"
 
 namespace slack::api {
@@ -45,11 +46,18 @@ RouteResponse post_command(const ApiRequest& call) {
   sender.command = "/ir";
   sender.text = markup_from_plain(Inputs::text(in.required("text"), kMarkupBytesMax).value_or(""));
   if (auto refusal = in.refusal()) return *refusal;
+  const std::string actor = call.request.caller.actor();
+  Vocabulary vocabulary = vocabulary_of(sender, call.settings, incident->document);
+  vocabulary.on_call_names = on_call_names_for(call.context, actor);
+  const std::vector<Command> commands = parse(sender.text, vocabulary);
   std::optional<Message> answer;
   ApiTransaction transaction(call);
+  if (const auto* on_call = std::get_if<OnCall>(&commands.front())) {
+    const OnCallAnswer done = run_on_call(call.context, *on_call, actor, transaction.request());
+    if (done.refused) return error_response(422, plain_reply(call, done.reply));
+    return json_response({{"reply", plain_reply(call, done.reply)}, {"changed", done.changed}});
+  }
   const auto failure = transaction.run(*incident, [&](Draft& draft) {
-    const std::vector<Command> commands =
-        parse(sender.text, vocabulary_of(sender, draft.settings(), draft.document()));
     if (std::string why = why_not_runnable(commands.front()); !why.empty())
       draft.refuse({std::move(why)});
     MessageBuilder out;

@@ -9,6 +9,7 @@
 #include "slack/chat/notify/feature.h"
 #include "slack/incident/hooks.h"
 #include "slack/incident/links/links.h"
+#include "slack/oncall/review.h"
 
 namespace slack::chat {
 namespace {
@@ -21,7 +22,7 @@ class IncidentFeature final : public Feature {
   [[nodiscard]] Manifest manifest() const override {
     return {
         .name = "incident",
-        .version = 2,
+        .version = oncall::kPagingIncidentVersion,
         .commands = {{"", "Run this channel's incident", "declare TITLE | add TEXT | help"}},
         .action_prefixes = {""},
         .shortcuts = {{kAddTaskShortcut, "Add as task", "Make this message an incident task"},

@@ -121,6 +121,8 @@ class FeatureContext {
   // Returns 64 hexadecimal digits that nobody can guess.
   [[nodiscard]] virtual std::string draw_secret() = 0;
 
+  // Whether this peer has a token for the Web API.
+  [[nodiscard]] virtual bool calls_slack() const { return true; }
   // Returns the earliest time at which the shared rate limiter admits the call.
   [[nodiscard]] virtual crdt::Instant next_call_at(const CallTarget& target) const = 0;
   // Sends one call, at most once. `arguments` is JSON, or the picture for users.setPhoto. Returns

@@ -1,14 +1,27 @@
-// An HTTP request to an address that the operator has configured, and its result.
+// An HTTP request or an e-mail to an address that the operator has configured, and its result.
 #pragma once
 
 #include <chrono>
 #include <cstddef>
 #include <functional>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace slack {
+
+enum class MailTls { kRequired, kIfOffered, kOff };
+
+struct MailEnvelope {
+  std::string from;
+  std::string to;
+  std::string user;  // Empty if the server needs no login.
+  std::string password;
+  MailTls tls = MailTls::kRequired;
+
+  bool operator==(const MailEnvelope&) const = default;
+};
 
 struct HttpCall {
   std::string url;
@@ -19,6 +32,9 @@ struct HttpCall {
   // Covers the whole request. The default is the shortest that Standard Webhooks recommends.
   std::chrono::milliseconds timeout{15'000};
   std::size_t response_bytes_max = 1 << 20;  // A longer response body fails the request.
+  // If set, `url` names an SMTP server and `body` is a whole message. The result's status is that
+  // of SMTP.
+  std::optional<MailEnvelope> mail{};
 
   bool operator==(const HttpCall&) const = default;
 };

@@ -65,7 +65,9 @@ struct RouteRequest {
   std::vector<std::string_view> parts{};  // The result of match_path().
   Caller caller{};                        // Has no role on a public route.
   std::string_view idempotency_key{};
-  Audit audit{};  // A copy may be called after serve() has returned.
+  Audit audit{};              // A copy may be called after serve() has returned.
+  std::string_view target{};  // The path and the query, as sent.
+  std::string_view twilio_signature{};
 };
 
 struct RouteResponse {

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "slack/feature/http_call.h"
+
 namespace slack {
 
 struct PersonaSettings {
@@ -28,6 +30,31 @@ struct WebhookEndpoint {
   bool operator==(const WebhookEndpoint&) const = default;
 };
 
+// The services through which pages are sent. A provider without a URL is not configured.
+struct PagingSettings {
+  struct Provider {
+    std::string url{};
+    std::string user{};    // The mail account, or Twilio's account SID.
+    std::string secret{};  // As the operator wrote it.
+    std::string from{};    // The sender's mail address or phone number.
+
+    bool operator==(const Provider&) const = default;
+  };
+
+  std::string public_url{};  // Where phones and providers reach the cluster. May be empty.
+  Provider ntfy{};
+  Provider pushover{};
+  Provider email{};
+  Provider twilio{};
+  Provider webhook{};
+  MailTls email_tls = MailTls::kRequired;
+  // For one person in 15 minutes.
+  std::size_t texts_max = 5;
+  std::size_t calls_max = 3;
+
+  bool operator==(const PagingSettings&) const = default;
+};
+
 struct AppSettings {
   // OAuth. Either all three are set, and the peer has a cluster secret, or none is.
   std::string client_id;
@@ -41,6 +68,7 @@ struct AppSettings {
   PersonaSettings personas;
   std::string console_url;  // Where browsers reach the admin listener. Without a trailing slash.
   std::vector<WebhookEndpoint> webhooks;
+  PagingSettings paging{};
 
   [[nodiscard]] bool oauth() const { return !client_id.empty(); }
   [[nodiscard]] bool lists(const std::string& team, const std::string& enterprise) const {

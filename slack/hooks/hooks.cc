@@ -19,6 +19,12 @@ bool Hooks::reads(std::string_view key) const {
   return std::ranges::any_of(shared_keys, [&](const SharedKey& one) { return one.covers(key); });
 }
 
+bool Hooks::is_private(std::string_view key) const {
+  return std::ranges::any_of(shared_keys, [&](const SharedKey& shared) {
+    return shared.is_private && shared.covers(key);
+  });
+}
+
 crdt::Result<void> Hooks::validate(std::string_view key, std::string_view json) const {
   for (const SharedKey& shared : shared_keys) {
     if (shared.covers(key)) return shared.validate(key.substr(shared.key.size()), json);

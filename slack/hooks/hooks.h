@@ -4,7 +4,9 @@
 // the feature runs there.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <nlohmann/json_fwd.hpp>
@@ -28,10 +30,26 @@ namespace slack {
 class ValueReader;
 struct AppSettings;
 
+// Returns the offset from UTC of an IANA time zone, or nothing for an unknown name.
+using ZoneLookup =
+    std::function<std::optional<std::chrono::seconds>(const std::string& zone, crdt::WallTime)>;
+
+// Read access to the state of a running peer.
+struct PeerView {
+  crdt::WallTime now;
+  const AppSettings& settings;
+  ZoneLookup utc_offset;
+  std::function<crdt::Result<crdt::Document>(const std::string& key)> document;
+  std::function<std::vector<std::string>(std::string_view prefix)> document_keys;
+  // Whether some peer is known to run an older version of a feature. May be unset.
+  std::function<bool(std::string_view feature, std::uint16_t version)> has_older_peer{};
+};
+
 // The shared keys as `muster apply` would leave them.
 struct ApplyPreview {
   const nlohmann::json& file;
   std::map<std::string, std::string, std::less<>> values{};  // JSON text by key.
+  const PeerView* peer = nullptr;                            // Null if there is no running peer.
 
   // Returns "null" for a key that is not set.
   [[nodiscard]] std::string_view value(std::string_view key) const {
@@ -50,6 +68,9 @@ struct SharedKey {
   std::size_t count_max = 0;   // Of a family's keys.
   // Adds warnings about valid values that will not work as intended.
   void (*review)(const ApplyPreview&, std::vector<std::string>& warnings) = nullptr;
+  // Refuses valid values that the cluster cannot use in its present state. REQUIRES `peer`.
+  crdt::Result<void> (*admit)(const ApplyPreview&) = nullptr;
+  bool is_private = false;  // Only operators can read it.
 
   [[nodiscard]] bool is_family() const { return key.ends_with('/'); }
   [[nodiscard]] bool covers(std::string_view other) const {
@@ -84,6 +105,9 @@ struct ConfigSection {
   // Reads `key` from the root of the file, even if it is absent.
   void (*load)(ValueReader& root, ConfigServices&, AppSettings&) = nullptr;
   std::vector<Setting> settings{};  // All that `load` reads.
+  // If set, returns the section for a joining peer. A key that ends with "_file" holds the secret
+  // in place of its file's name.
+  nlohmann::json (*copy)(const AppSettings&) = nullptr;
 };
 
 // Documents with a channel's content, which `muster forget --channel` removes.
@@ -117,6 +141,7 @@ struct Hooks {
   void add(const Hooks& other);
   // Whether a feature lists the shared key.
   [[nodiscard]] bool reads(std::string_view key) const;
+  [[nodiscard]] bool is_private(std::string_view key) const;
   // Checks the value of a shared key. Accepts any value for a key that no feature lists.
   [[nodiscard]] crdt::Result<void> validate(std::string_view key, std::string_view json) const;
   // Returns nullptr if no rule covers the document.

@@ -1,11 +1,13 @@
 #include "slack/incident/hooks.h"
 
+#include <algorithm>
 #include <string_view>
 
 #include "crdt/repository/repository.h"
 #include "slack/incident/links/links.h"
 #include "slack/incident/model/purge.h"
 #include "slack/incident/settings/store.h"
+#include "slack/oncall/review.h"
 
 namespace slack::incident {
 namespace {
@@ -24,6 +26,33 @@ crdt::Result<std::vector<std::string>> incident_keys_of(crdt::Repository& reposi
   return keys;
 }
 
+void review_paging_of_settings(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  const auto settings = parse_settings(preview.value(kSettingsKey));
+  for (std::size_t i = 0; settings && i < settings->severities.size(); ++i) {
+    oncall::warn_unless_pageable(preview, "$.settings.severities[" + std::to_string(i) + "].page",
+                                 settings->severities[i].page, warnings);
+  }
+  for (const auto& [key, value] : preview.values) {
+    if (!key.starts_with(kPlaybookKeyPrefix)) continue;
+    const std::string name = key.substr(kPlaybookKeyPrefix.size());
+    if (const auto playbook = parse_playbook(name, value)) {
+      oncall::warn_unless_pageable(preview, "$.playbooks." + name + ".page", playbook->page,
+                                   warnings);
+    }
+  }
+}
+
+crdt::Result<void> admit_settings(const ApplyPreview& preview) {
+  const auto settings = parse_settings(preview.value(kSettingsKey));
+  if (!settings || !oncall::has_peer_without_paging(preview)) return {};
+  const bool pages = std::ranges::any_of(settings->severities,
+                                         [](const Severity& one) { return !one.page.empty(); });
+  if (!pages || (settings->declare.permits("", "") && settings->resolve.permits("", ""))) return {};
+  return crdt::Error(
+      "$.settings: some peers run a release without paging, and would ignore the permissions in "
+      "settings that have \"page\"; upgrade them first");
+}
+
 }  // namespace
 
 Hooks incident_hooks() {
@@ -33,7 +62,8 @@ Hooks incident_hooks() {
   const auto playbook = [](std::string_view name, std::string_view json) {
     return error_of(parse_playbook(name, json));
   };
-  return {.shared_keys = {{kSettingsKey, settings, "settings"},
+  return {.shared_keys = {{kSettingsKey, settings, "settings", 0, review_paging_of_settings,
+                           admit_settings},
                           {kPlaybookKeyPrefix, playbook, "playbooks", kPlaybooksMax}},
           .purge_rules = {{kChannelKeyPrefix, incident_keys_of, newest_content, purge_incident}}};
 }

@@ -61,7 +61,7 @@ bool write_answer(MessageBuilder& out, Draft& draft, const Command& command,
     draft.refuse({form_alternative(*form, sender.command)});
   } else if (std::holds_alternative<Export>(command)) {
     draft.refuse({"This peer has no bot token, so it cannot send you a file."});
-  } else if (std::holds_alternative<ShowPast>(command) ||
+  } else if (std::holds_alternative<ShowPast>(command) || std::holds_alternative<OnCall>(command) ||
              std::holds_alternative<ShowStats>(command)) {
     draft.refuse({"Only a running peer can answer that."});
   } else {

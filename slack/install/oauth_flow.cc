@@ -1,8 +1,8 @@
 #include "slack/install/oauth_flow.h"
 
+#include "slack/feature/web_page.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/install/oauth_access.h"
-#include "slack/install/page.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
 
@@ -36,16 +36,17 @@ std::string scope_list(const std::set<std::string_view>& scopes) {
 }
 
 RouteResponse try_again(int status, const std::string& reason) {
-  return page(status, kFailedTitle, reason + ". Open the original link to try again.");
+  return web_page(status, kFailedTitle, reason + ". Open the original link to try again.");
 }
 
 }  // namespace
 
 void OAuthFlow::serve(const RouteRequest& request, const Respond& respond) {
   if (!context_.settings().oauth()) {
-    return respond(page(404, "OAuth is not set up",
-                        "The Muster operator must set slack.client_id, slack.client_secret_file "
-                        "and slack.public_url."));
+    return respond(
+        web_page(404, "OAuth is not set up",
+                 "The Muster operator must set slack.client_id, slack.client_secret_file "
+                 "and slack.public_url."));
   }
   if (request.route.path == kInstallPath) return respond(redirect(request));
   redeem_code(request, respond);
@@ -59,7 +60,7 @@ RouteResponse OAuthFlow::redirect(const RouteRequest& request) {
   const AppSettings& settings = context_.settings();
   const std::string purpose = to_lower(request.query.at("for"));
   if (!purpose.empty() && purpose != kForUser) {
-    return page(400, kFailedTitle, "The parameter \"for\" must be \"persona\" or absent.");
+    return web_page(400, kFailedTitle, "The parameter \"for\" must be \"persona\" or absent.");
   }
   // Keeping an existing cookie lets flows in several tabs succeed.
   std::string cookie = state_cookie(request.cookies);
@@ -116,9 +117,9 @@ void OAuthFlow::accept(const ApiOutcome& outcome, bool for_user, const Respond& 
     if (*allowed) return respond(store(outcome, tenant, for_user));
     const std::string id = workspaces_.installation_of(tenant);
     context_.warn("refused an OAuth grant from " + id + ", which slack.workspaces does not list");
-    respond(page(403, kFailedTitle,
-                 "This workspace may not use this Muster cluster. Its operator can add " + id +
-                     " to slack.workspaces."));
+    respond(web_page(403, kFailedTitle,
+                     "This workspace may not use this Muster cluster. Its operator can add " + id +
+                         " to slack.workspaces."));
   });
 }
 
@@ -138,11 +139,11 @@ RouteResponse OAuthFlow::store(const ApiOutcome& outcome, const Tenant& tenant, 
   context_.count("oauth_grants");
   context_.log({}, "stored a new OAuth token for " + account.name());
   if (!for_user) {
-    return page(200, "Muster is installed", "You can close this page and return to Slack.");
+    return web_page(200, "Muster is installed", "You can close this page and return to Slack.");
   }
-  return page(200, "Your profile is connected",
-              "Your name and picture now follow your status emoji. Type /persona in Slack to "
-              "choose them, to pause or to disconnect.");
+  return web_page(200, "Your profile is connected",
+                  "Your name and picture now follow your status emoji. Type /persona in Slack to "
+                  "choose them, to pause or to disconnect.");
 }
 
 }  // namespace slack::install

@@ -139,6 +139,12 @@ class JsonFileChecker {
   std::optional<crdt::Error> error_;
 };
 
+crdt::Result<nlohmann::json> parse_decoded_json(const std::string& text, RepeatedKeys repeated) {
+  if (trim(text).empty()) return crdt::Error("the file is empty");
+  if (const auto error = JsonFileChecker(text, repeated).check()) return *error;
+  return {boost::system::in_place_value, nlohmann::json::parse(text)};
+}
+
 }  // namespace
 
 crdt::Result<std::string> decode_text_file(std::string_view bytes) {
@@ -165,16 +171,16 @@ crdt::Result<nlohmann::json> parse_edited_file(std::string_view bytes) {
   if (!text) return text.error();
   // Comments and backticks before JSON have better messages from the JSON parser.
   const std::string_view start = trim_typed(*text);
-  if (start.empty() || start.find_first_of("{[/`") == 0) return parse_json_file(*text);
+  if (start.empty() || start.find_first_of("{[/`") == 0) {
+    return parse_decoded_json(*text, RepeatedKeys::kRefuse);
+  }
   return parse_yaml(*text, kJsonFileDepthMax);
 }
 
 crdt::Result<nlohmann::json> parse_json_file(std::string_view bytes, RepeatedKeys repeated) {
   const auto text = decode_text_file(bytes);
   if (!text) return text.error();
-  if (trim(*text).empty()) return crdt::Error("the file is empty");
-  if (const auto error = JsonFileChecker(*text, repeated).check()) return *error;
-  return {boost::system::in_place_value, nlohmann::json::parse(*text)};
+  return parse_decoded_json(*text, repeated);
 }
 
 }  // namespace slack

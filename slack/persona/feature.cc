@@ -2,9 +2,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "slack/feature/leavers.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/json/json_reader.h"
+#include "slack/oncall/roster.h"
 #include "slack/persona/front/api.h"
 #include "slack/persona/front/self_service.h"
 #include "slack/persona/front/status_events.h"
@@ -12,6 +12,7 @@
 #include "slack/persona/hooks.h"
 #include "slack/persona/model/picture_document.h"
 #include "slack/persona/work/worker.h"
+#include "slack/users/leavers.h"
 
 namespace slack::persona {
 namespace {
@@ -35,7 +36,8 @@ class PersonaFeature final : public Feature {
             .action_prefixes = {kActionPrefix},
             .events = {"user_change"},
             .routes = PersonaApi::routes(),
-            .key_prefixes = {kUserKeyPrefix, kPictureKeyPrefix, kTokenKeyPrefix},
+            .key_prefixes = {kUserKeyPrefix, kPictureKeyPrefix, kTokenKeyPrefix,
+                             oncall::kPersonDocuments},
             .initial_rows = 0,  // Worker scans the store.
             .bot_scopes = {"commands", "chat:write", "users:read", "files:read"},
             .user_scopes = {"users.profile:read", "users.profile:write"},
@@ -73,7 +75,12 @@ class PersonaFeature final : public Feature {
     const auto* event = std::get_if<EventCallback>(&request);
     if (event == nullptr) return serve_user(context, account, request);
     const nlohmann::json change = parse_json(event->event_json).value_or(nullptr);
-    if (!end_sign_ins_of_leaver(context, change)) return {.overload = Overload::kRetry};
+    const nlohmann::json& user = child(change, "user");
+    const bool stored = end_sign_ins_of_leaver(context, change) &&
+                        (!is_slack_id(string_at(user, "id")) ||
+                         oncall::store_deactivation(context, string_at(user, "id"),
+                                                    true_at(user, "deleted"), event->event_time));
+    if (!stored) return {.overload = Overload::kRetry};
     return {.overload = record_user_change(context, parts_->store, account, *event, change)};
   }
 

@@ -23,6 +23,12 @@ inline constexpr std::size_t kFormFieldsMax = 64;  // Slack sends 16.
 
 class Form {
  public:
+  // Views into the body, or into bytes_, whose place in memory survives a move of the Form.
+  struct Field {
+    std::string_view name;
+    std::string_view value;
+  };
+
   Form() = default;
   Form(const Form&) = delete;  // Its views would point into the original.
   Form& operator=(const Form&) = delete;
@@ -36,15 +42,10 @@ class Form {
   [[nodiscard]] std::string_view at(std::string_view name) const;
   [[nodiscard]] bool has(std::string_view name) const;
 
+  [[nodiscard]] const std::vector<Field>& fields() const { return fields_; }
   [[nodiscard]] std::size_t size() const { return fields_.size(); }
 
  private:
-  // Views into the body, or into bytes_, whose place in memory survives a move of the Form.
-  struct Field {
-    std::string_view name;
-    std::string_view value;
-  };
-
   std::unique_ptr<char[]> bytes_;  // Names and values that had to be decoded; most have not.
   std::vector<Field> fields_;
 };

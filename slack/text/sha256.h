@@ -1,4 +1,4 @@
-// The SHA-256 hash of pictures and S3 payloads.
+// The SHA-256 hash of pictures and S3 payloads, and signatures that are made with it.
 #pragma once
 
 #include <string>
@@ -8,5 +8,7 @@ namespace slack {
 
 // Returns 64 hexadecimal digits in lower case.
 [[nodiscard]] std::string sha256_hex(std::string_view bytes);
+// Returns 32 bytes.
+[[nodiscard]] std::string hmac_sha256(std::string_view key, std::string_view bytes);
 
 }  // namespace slack

@@ -113,6 +113,18 @@ std::string escape_control(std::string_view text) {
   return out;
 }
 
+std::string escape_xml(std::string_view text) {
+  std::string out;
+  for (const char c : to_valid_utf8(text)) {
+    if (std::string_view("&<>\"'").find(c) != std::string_view::npos) {
+      out.append("&#").append(std::to_string(c)).append(";");
+    } else {
+      out += is_control(c) && c != '\n' ? ' ' : c;
+    }
+  }
+  return out;
+}
+
 bool is_name(std::string_view text) {
   constexpr std::size_t kNameBytesMax = 64;  // Fits a table's column.
   return !text.empty() && text.size() <= kNameBytesMax && std::ranges::all_of(text, [](char c) {

@@ -35,6 +35,10 @@ namespace slack {
 // Replaces control characters with escapes such as \n and \x1b.
 [[nodiscard]] std::string escape_control(std::string_view text);
 
+// Makes text safe within an element or attribute of HTML or XML. Control characters other than line
+// feeds become spaces.
+[[nodiscard]] std::string escape_xml(std::string_view text);
+
 // Whether `text` may name a peer, a cluster, a token or an endpoint: 1 to 64 letters, digits, dots,
 // dashes and underscores.
 [[nodiscard]] bool is_name(std::string_view text);

@@ -11,8 +11,8 @@
 #include "slack/text/typed_text.h"
 #include "slack/webhooks/feature.h"
 #include "slack/webhooks/message.h"
-#include "slack/webhooks/signature.h"
 #include "slack/work/outbox.h"
+#include "slack/work/webhook_signature.h"
 
 namespace slack::webhooks {
 namespace {
@@ -45,7 +45,7 @@ void load_webhook(ValueReader& section, ConfigServices& services,
   endpoint.events = load_webhook_events(section);
   endpoint.include_private = section.flag_or("include_private", false);
   const auto add_secret = [&endpoints, index = endpoints.size()](const std::string& text) {
-    const auto secret = decode_secret(text);
+    const auto secret = work::decode_secret(text);
     if (secret) endpoints[index].secrets.push_back(*secret);
     return error_of(secret);
   };

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "slack/incident/model/channel_key.h"
 #include "slack/incident/model/events.h"
+#include "slack/incident/vocabulary/channel_key.h"
 #include "slack/webhooks/scope.h"
 
 namespace slack::webhooks {

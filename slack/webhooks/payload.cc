@@ -7,7 +7,7 @@
 #include "slack/incident/view/event_fields.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/calendar.h"
-#include "slack/webhooks/signature.h"
+#include "slack/work/webhook_signature.h"
 
 namespace slack::webhooks {
 namespace {
@@ -67,7 +67,7 @@ HttpCall request_for(const WebhookEndpoint& endpoint, const Message& message,
   std::string body = payload_of(message, snapshot);
   const std::string id = id_text(message);
   const std::int64_t second = unix_seconds(now);
-  std::string signature = signature_header(endpoint.secrets, id, second, body);
+  std::string signature = work::signature_header(endpoint.secrets, id, second, body);
   return {endpoint.url,
           {{"webhook-id", id},
            {"webhook-timestamp", std::to_string(second)},

@@ -13,25 +13,23 @@ constexpr std::string_view kHandoversPath = "handovers";
 // Peers must write equal values. The first byte differs from those of an incident's records.
 constexpr std::string_view kReceiptValue = "w";
 
-// Two peers can get different external ids for one message, so each id has a record of its own, in
-// the second of the receipt. Its value is this prefix and the id.
-crdt::Bytes external_id_prefix(crdt::BytesView receipt) {
-  return crdt::Bytes(kReceiptValue).append(message_id_in(receipt));
-}
-
 }  // namespace
 
-DestinationStatus Ledger::status() const {
-  const auto document = context_.document(key_);
-  const crdt::Leaf* latest = document ? (*document)->winner(kDestinationStatusPath) : nullptr;
+DestinationStatus read_destination_status(const crdt::Document& document) {
+  const crdt::Leaf* latest = document.winner(kDestinationStatusPath);
   if (latest == nullptr) return {};
   auto status = unpack<DestinationStatus>(latest->value);
-  for (const crdt::Leaf& leaf : (*document)->at(kDestinationStatusPath)) {
+  for (const crdt::Leaf& leaf : document.at(kDestinationStatusPath)) {
     const auto other = unpack<DestinationStatus>(leaf.value);
     status.given_up = std::max(status.given_up, other.given_up);
     status.succeeded_at = std::max(status.succeeded_at, other.succeeded_at);
   }
   return status;
+}
+
+DestinationStatus Ledger::status() const {
+  const auto document = context_.document(key_);
+  return document ? read_destination_status(**document) : DestinationStatus();
 }
 
 void Ledger::write(DestinationStatus status) {
@@ -65,25 +63,8 @@ bool Ledger::has_receipt(crdt::BytesView key) const {
   return !value || value->has_value();
 }
 
-void Ledger::add_receipt(const crdt::Bytes& key, const std::string& external_id) {
-  crdt::Change change{{}, {{key, crdt::Bytes(kReceiptValue)}}};
-  if (!external_id.empty()) {
-    change.records.push_back(
-        {receipt_key(timeline_time(key), crdt::request_id_of({key, external_id})),
-         external_id_prefix(key) + external_id});
-  }
-  context_.commit(change);
-}
-
-std::vector<std::string> Ledger::external_ids(crdt::BytesView receipt) const {
-  const crdt::BytesView second = receipt.substr(0, receipt.size() - message_id_in(receipt).size());
-  const crdt::Bytes prefix = external_id_prefix(receipt);
-  std::vector<std::string> ids;
-  std::ignore = context_.scan_records(second, second, [&](crdt::BytesView, crdt::BytesView value) {
-    if (value.starts_with(prefix)) ids.emplace_back(value.substr(prefix.size()));
-    return true;
-  });
-  return ids;
+void Ledger::add_receipt(const crdt::Bytes& key) {
+  context_.commit({{}, {{key, crdt::Bytes(kReceiptValue)}}});
 }
 
 }  // namespace slack::work

@@ -44,6 +44,8 @@ struct DestinationStatus {
   bool operator==(const DestinationStatus&) const = default;
 };
 
+[[nodiscard]] DestinationStatus read_destination_status(const crdt::Document& document);
+
 // The methods that use the document invalidate document pointers.
 class Ledger {
  public:
@@ -57,9 +59,7 @@ class Ledger {
 
   [[nodiscard]] crdt::Bytes receipt_key(crdt::WallTime time, const crdt::RequestId& id) const;
   [[nodiscard]] bool has_receipt(crdt::BytesView key) const;
-  void add_receipt(const crdt::Bytes& key, const std::string& external_id = {});
-  // Returns more than one id if several peers delivered the message.
-  [[nodiscard]] std::vector<std::string> external_ids(crdt::BytesView receipt) const;
+  void add_receipt(const crdt::Bytes& key);
 
  private:
   FeatureContext& context_;

@@ -23,7 +23,6 @@ struct Answer {
   Kind kind = Kind::kDelivered;
   std::string error{};
   std::chrono::seconds retry_after{0};
-  std::string external_id{};  // The receiver's name for a delivered message. See Ledger.
 };
 
 // Classifies a result by its HTTP status alone.
@@ -42,11 +41,13 @@ struct Attempt {
     kStarted,
     kWait,      // The message and its channel are not ready. The outbox asks again soon.
     kStuck,     // Like kWait, but the outbox reports `error` and asks less often.
+    kPostpone,  // Every peer treats the message as if it were added at `until`.
     kWithhold,  // The message must never be sent.
   };
 
   Kind kind = Kind::kStarted;
   std::string error{};
+  crdt::Instant until{};
 };
 
 class Message {

@@ -78,10 +78,9 @@ void Outbox::observe() {
 
 bool Outbox::probing() const { return outage_failures_ >= kFailuresOfAnOutage; }
 
-bool Outbox::owes_heartbeat() {
-  if (!policy_.takeover_after || deliveries_.size() == 0) return false;
-  return now() >= published_at_ + *policy_.takeover_after / kHeartbeatsPerPeriod &&
-         (!in_flight_.empty() || role_.may_send(deliveries_.waiting().begin()->second.queued_at));
+bool Outbox::owes_heartbeat() const {
+  if (!policy_.takeover_after || (in_flight_.empty() && held_until_.empty())) return false;
+  return now() >= published_at_ + *policy_.takeover_after / kHeartbeatsPerPeriod;
 }
 
 // A full outbox stops the log, and with it the reports of receipts. They are looked up here.
@@ -118,7 +117,8 @@ std::vector<crdt::Bytes> Outbox::choose_due() {
   std::set<std::string> busy = in_flight_;
   const Delivery* probe = nullptr;
   for (const auto& [position, delivery] : deliveries_.waiting()) {
-    if (!role_.may_send(delivery.queued_at) || chosen.size() == kAttemptsPerPass) break;
+    if (chosen.size() == kAttemptsPerPass) break;
+    if (!role_.may_send(delivery.queued_at)) continue;
     const std::string& channel = delivery.channel;
     if (delivery.due_at > now() || busy.contains(channel) || held_until_.contains(channel))
       continue;
@@ -148,7 +148,7 @@ void Outbox::attempt(const crdt::Bytes& receipt) {
   if (ledger_.has_receipt(receipt)) return deliveries_.settle(receipt);
   // Two peers that accept one request in different seconds record its messages under two times.
   if (deliveries_.repeats(receipt)) return settle(receipt);
-  const Delivery& delivery = *deliveries_.find(receipt);
+  Delivery& delivery = *deliveries_.find(receipt);
   const std::string& channel = delivery.channel;
   const Attempt started =
       delivery.message->send(delivery.queued_at, [this, receipt, channel](const Answer& answer) {
@@ -166,6 +166,9 @@ void Outbox::attempt(const crdt::Bytes& receipt) {
       held_until_[channel] = now() + policy_.probe_max;
       record_failure(started.error, 0);
       break;
+    case Attempt::Kind::kPostpone:
+      delivery.queued_at = delivery.due_at = started.until;
+      break;
     case Attempt::Kind::kWithhold:
       settle(receipt);
       destination_.count(OutboxEvent::kWithheld);
@@ -179,20 +182,20 @@ void Outbox::on_answer(const crdt::Bytes& receipt, const Answer& answer) {
   const bool delivered = answer.kind == Answer::Kind::kDelivered;
   outage_failures_ = delivered || answer.kind == Answer::Kind::kRefused ? 0 : outage_failures_ + 1;
   if (delivered) {
-    on_success(receipt, answer);
+    on_success(receipt);
   } else {
     destination_.count(OutboxEvent::kAttemptFailed);
     if (Delivery* delivery = deliveries_.find(receipt)) on_failure(*delivery, answer);
   }
   publish();
   handing_over_ = answer.kind == Answer::Kind::kUnreachable && !role_.alone();
-  if (!handing_over_ || !in_flight_.empty()) return;
+  if (!handing_over_ || (!in_flight_.empty() && !policy_.takeover_after)) return;
   handing_over_ = false;
   ledger_.write_handovers(role_.next_handovers());
 }
 
-void Outbox::on_success(const crdt::Bytes& receipt, const Answer& answer) {
-  settle(receipt, answer.external_id);
+void Outbox::on_success(const crdt::Bytes& receipt) {
+  settle(receipt);
   destination_.count(OutboxEvent::kDelivered);
   status_.succeeded_at = context_.now().wall;
   const auto failing = [&](const auto& entry) {
@@ -230,8 +233,8 @@ void Outbox::record_failure(std::string error, int attempts) {
 }
 
 // If the receipt cannot be stored, another peer repeats the message.
-void Outbox::settle(const crdt::Bytes& receipt, const std::string& external_id) {
-  ledger_.add_receipt(receipt, external_id);
+void Outbox::settle(const crdt::Bytes& receipt) {
+  ledger_.add_receipt(receipt);
   deliveries_.settle(receipt);
 }
 

@@ -7,6 +7,7 @@
 // 2. A failed message waits by itself while later ones go ahead.
 // 3. While the receiver seems to be down, one message at a time probes it.
 // 4. A peer that gets no answer finishes its other requests, then hands over to the next peer.
+//    With `takeover_after`, it hands over at once.
 #pragma once
 
 #include <chrono>
@@ -32,9 +33,9 @@ struct OutboxPolicy {
   std::chrono::seconds give_up_after = std::chrono::hours(72);
   std::chrono::seconds retry_max = std::chrono::minutes(15);  // Between attempts at one message.
   std::chrono::seconds probe_max{30};                         // Between the probes of an outage.
-  // For messages that must not wait for the failure detector. If set, a peer that is sending
-  // rewrites the status three times per period. The n-th peer after the owner sends a message once
-  // it has seen no such write for n + 1 periods, even if no peer is ready to own work.
+  // For messages that must not wait for the failure detector. If set, a peer with a request under
+  // way rewrites the status three times per period. The n-th peer after the owner sends a message
+  // once it has seen no write for n + 1 periods, even if no peer is ready to own work.
   std::optional<std::chrono::milliseconds> takeover_after{};
 };
 
@@ -73,13 +74,13 @@ class Outbox {
   [[nodiscard]] std::vector<crdt::Bytes> choose_due();
   void attempt(const crdt::Bytes& receipt);
   void on_answer(const crdt::Bytes& receipt, const Answer& answer);
-  void on_success(const crdt::Bytes& receipt, const Answer& answer);
+  void on_success(const crdt::Bytes& receipt);
   void on_failure(Delivery& delivery, const Answer& answer);
   void record_failure(std::string error, int attempts);
-  void settle(const crdt::Bytes& receipt, const std::string& external_id = {});
+  void settle(const crdt::Bytes& receipt);
   void publish();
   [[nodiscard]] bool probing() const;
-  [[nodiscard]] bool owes_heartbeat();
+  [[nodiscard]] bool owes_heartbeat() const;
   [[nodiscard]] crdt::Instant now() const { return context_.now().steady; }
 
   FeatureContext& context_;

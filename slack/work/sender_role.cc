@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "crdt/base/planted.h"
+
 namespace slack::work {
 
 void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t handovers,
@@ -17,6 +19,7 @@ void SenderRole::observe(crdt::Instant now, const OwnerRank& rank, std::uint64_t
 bool SenderRole::may_send(crdt::Instant queued_at) const {
   if (owner()) return now_ >= handed_over_at_ + kHandoverPause;
   if (!takeover_after_) return owner_idle_ && now_ >= queued_at + kAdoptAfter;
+  if (crdt::planted(crdt::Bug::kStandbySendsAtOnce)) return true;
   const auto patience = *takeover_after_ * static_cast<int>(distance() + 1);
   return now_ >= std::max(queued_at, heard_at_) + patience;
 }

@@ -7,7 +7,9 @@ import { until } from "./support/waiting.mjs";
 const TOUR = [
   "Send a command",
   "Take Slack down",
+  "Kill a peer",
   "Fire the alert",
+  "Acknowledge",
   "Cut off peer 3",
   "Add both tasks",
   "Heal the links",
@@ -28,12 +30,19 @@ test("a visitor takes the tour and then uses the fake Slack", async (t) => {
       await tab.sees("Slack is down.", "Slack");
       await tab.sees("Peers differ", "Cluster");
     }
+    if (action === "Acknowledge") {
+      await tab.sees("Checkout fails for more than 5% of requests", "Phone");
+      assert.deepEqual(await tab.accessibilityFindings(), []);
+    }
     await tab.press(action);
   }
   await tab.role("button", TOUR.at(-1)).waitFor();
   const board = tab.role("article").filter({ hasText: "Pinned" });
   await board.getByText("Roll back the checkout deploy").waitFor();
   await board.getByText("Update the status page").waitFor();
+  const [{ id }] = (await world.demo.api(1, "GET", "/incidents?state=open")).incidents;
+  const [page] = (await world.demo.api(1, "GET", `/incidents/${id}`)).pages;
+  assert.equal(page.acknowledgements[0].by.id, "U0ANN");
 
   await board.getByRole("button", { name: "Add a task" }).click();
   await tab.fill("Task", MARKUP);

@@ -20,14 +20,23 @@ if ! CHROMIUM=$(command -v chromium); then
   echo "skipped: chromium is not installed"
   exit 77
 fi
-if [ "$script" = "$here/story_test.mjs" ] && ! command -v prometheus-alertmanager >/dev/null; then
-  echo "skipped: prometheus-alertmanager is not installed"
-  exit 77
+case $script in
+  */story_test.mjs | */paging_*.mjs)
+    if ! command -v prometheus-alertmanager >/dev/null; then
+      echo "skipped: prometheus-alertmanager is not installed"
+      exit 77
+    fi
+    ;;
+esac
+if [ "$script" = "$here/paging_test.mjs" ]; then
+  servers=$(dirname "$MUSTER")/tests/paging_servers
+  "$here/../support/conda_install.sh" "$servers" mailpit=1.30.1 ntfy=2.21.0
+  PATH=$servers/env/bin:$PATH
 fi
 # Later versions of Playwright may refuse Debian 12's Node.js 18.
 if ! "$here/../support/npm_install.sh" "$MUSTER_PACKAGES" \
-  playwright-core@1.60.0 axe-core@4.14.1; then
-  echo "skipped: npm cannot install Playwright and axe-core"
+  playwright-core@1.60.0 axe-core@4.14.1 ical.js@2.2.1 twilio@6.3.1; then
+  echo "skipped: npm cannot install Playwright and the other packages"
   exit 77
 fi
 export MUSTER MUSTER_PACKAGES CHROMIUM

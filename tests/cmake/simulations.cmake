@@ -20,6 +20,8 @@ endfunction()
 muster_simulation(simulation.seeds 20 "500 --every-mark" --minutes 5)
 # Every command that changes an incident, delivered to several peers.
 muster_simulation(simulation.incident_seeds 4 100 --incidents 3 --minutes 3)
+# Pages, with a provider that fails for some peers.
+muster_simulation(simulation.page_seeds 8 200 --pages 4 --minutes 3)
 # An operator removes a peer that holds the only copy of a task, shortly after it has reconnected.
 muster_simulation(simulation.removal_seed 1 1 --seed 771000765 --webhooks 2 --minutes 5 --faults=all)
 # Real LMDB files, with frequent disk and power failures.

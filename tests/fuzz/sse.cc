@@ -1,8 +1,13 @@
-// The client's parser of server-sent events: two pieces must read like their concatenation.
+// Server-sent events. Two pieces must read like their concatenation, and a Last-Event-ID header
+// must survive a round trip.
 #include "node/cli/common/sse_parser.h"
+#include "node/feed/stream_id.h"
 #include "tests/fuzz/target.h"
 
 FUZZ_TARGET(sse) {
+  const auto id = node::parse_stream_id(bytes);
+  if (id) CHECK(node::parse_stream_id(to_string(*id)) == id);
+
   const crdt::BytesView first = fuzz::take_piece(bytes);
   node::cli::SseParser whole;
   const auto expected = whole.parse(crdt::Bytes(first).append(bytes));

@@ -22,11 +22,13 @@ const std::vector<std::string_view> kFolderOrder = {
     "gossip/peer",
 
     "slack/text", "slack/json", "slack/inbound", "slack/outbound", "slack/hooks", "slack/feature",
-    "slack/work", "slack/users", "slack/incident/vocabulary", "slack/incident/grammar",
+    "slack/work", "slack/users", "slack/oncall",
+    "slack/incident/vocabulary", "slack/incident/grammar",
     "slack/incident/settings", "slack/incident/model", "slack/incident/links",
     "slack/incident/change", "slack/incident/fold", "slack/incident/view", kLastLibrary,
     "slack/chat/board", "slack/chat/notify", "slack/chat/front", "slack/api/index",
     "slack/persona/input", "slack/persona/model", "slack/persona/work", "slack/persona/front",
+    "slack/paging/providers", "slack/paging/work", "slack/paging/front",
     kAnyFeature, "slack", "slack/fake/core", "slack/fake/channels", "slack/fake",
 
     "node/core", "node/state", "node/findings", "node/audit", "node/feed", "node/admin",
@@ -39,7 +41,7 @@ const std::vector<std::string_view> kFolderOrder = {
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
     "simulation/check", "simulation/audit", "simulation/incident", "simulation/operators",
-    "simulation/run",
+    "simulation/paging", "simulation/run",
     "simulation/report", "simulation/cli", "simulation/maelstrom",
 };
 // clang-format on

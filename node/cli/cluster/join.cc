@@ -110,6 +110,7 @@ std::vector<std::string> take(gossip::JoinAnswer answer, NodeFiles& files) {
   files.app_token = secrets.app_token;
   files.client_secret = secrets.client_secret;
   files.slack_settings = secrets.slack_settings;
+  files.sections = secrets.sections;
   files.socket_mode = !files.app_token.empty();
   if (secrets.has_settings) return secrets.not_copied;
   return {"slack.api_url",

@@ -8,6 +8,7 @@
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <utility>
 #include <vector>
@@ -22,7 +23,21 @@
 namespace node::cli {
 namespace {
 
-std::string config_text(const NodeFiles& files) {
+// Replaces each secret in `settings` with a file name, and adds it to `secrets` under that name.
+void extract_secrets(const std::string& prefix, nlohmann::json& settings,
+                     std::map<std::string, std::string>& secrets) {
+  constexpr std::string_view kSuffix = "_file";
+  for (const auto& item : settings.items()) {
+    std::string name = prefix + item.key();
+    if (item.value().is_object()) extract_secrets(name + '-', item.value(), secrets);
+    if (!item.value().is_string() || !name.ends_with(kSuffix)) continue;
+    name.resize(name.size() - kSuffix.size());
+    std::ranges::replace(name, '_', '-');
+    secrets[name] = std::exchange(item.value(), name).get<std::string>();
+  }
+}
+
+std::string config_text(const NodeFiles& files, const nlohmann::json& sections) {
   nlohmann::ordered_json config;
   config["name"] = files.name;
   config["letter"] = std::string(1, files.letter);
@@ -46,6 +61,7 @@ std::string config_text(const NodeFiles& files) {
     config["peers"]["cluster_secret_file"] = "cluster-secret";
     config["peers"]["address"] = files.address;
   }
+  for (const auto& [key, value] : sections.items()) config[key] = value;
   config["log"] = {{"level", "info"}};
   return config.dump(2) + "\n";
 }
@@ -160,16 +176,20 @@ crdt::Result<void> write_files(const NodeFiles& files) {
     const auto done = write(files, "membership", membership_text(*files.membership));
     if (!done) return done;
   }
-  for (const auto& [name, secret] :
-       {std::pair("signing-secret", &files.signing_secret),
-        std::pair("bot-token", &files.bot_token), std::pair("app-token", &files.app_token),
-        std::pair("client-secret", &files.client_secret)}) {
+  std::map<std::string, std::string> secrets{{"signing-secret", files.signing_secret},
+                                             {"bot-token", files.bot_token},
+                                             {"app-token", files.app_token},
+                                             {"client-secret", files.client_secret}};
+  nlohmann::json sections = files.sections;
+  extract_secrets("", sections, secrets);
+  for (const auto& [name, secret] : secrets) {
     std::error_code ignored;
     const bool there = std::filesystem::exists(files.dir + "/" + name, ignored);
-    if (secret->empty() || there) continue;  // Whoever put one there before knows why.
-    if (const auto done = write(files, name, *secret + "\n"); !done) return done;
+    if (secret.empty() || there) continue;  // Whoever put one there before knows why.
+    if (const auto done = write(files, name.c_str(), secret + "\n"); !done) return done;
   }
-  return write(files, "config.json", config_text(files));  // Last: with it the folder is whole.
+  return write(files, "config.json",
+               config_text(files, sections));  // Last: with it the folder is whole.
 }
 
 }  // namespace node::cli

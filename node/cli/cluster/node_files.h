@@ -37,6 +37,7 @@ struct NodeFiles {
   std::string app_token;
   std::string client_secret;
   nlohmann::json slack_settings = nlohmann::json::object();  // More keys for the `slack` section.
+  nlohmann::json sections = nlohmann::json::object();        // See slack::ConfigSection::copy.
   bool socket_mode = false;
 };
 

@@ -10,7 +10,6 @@
 #include "node/findings/fields.h"
 #include "node/os/clock.h"
 #include "node/os/named_file.h"
-#include "slack/json/json_file.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
@@ -55,11 +54,7 @@ crdt::Result<nlohmann::json> delivery_to_test(const AlertTestOptions& options) {
     if (!options.labels.empty()) return delivery_of_labels(options.labels);
     return crdt::Error("give labels such as severity=critical, or a webhook's body with --file");
   }
-  const auto text = read_text_input(options.file);
-  if (!text) return text.error();
-  auto body = slack::parse_edited_file(*text);
-  if (!body) return crdt::Error(options.file + ": " + body.error().message);
-  return body;
+  return read_edited_file(options.file);
 }
 
 void print_alert_plan(const nlohmann::json& alert) {
@@ -73,7 +68,9 @@ void print_alert_plan(const nlohmann::json& alert) {
   const std::string severity = fields::text_at(alert, "severity");
   line("severity", severity.empty() ? "none" : severity);
   line("channel", slack::true_at(alert, "private") ? "private" : "public");
-  for (const char* key : {"workspace", "lead", "playbook"}) line(key, fields::text_at(alert, key));
+  for (const char* key : {"workspace", "lead", "playbook", "page"}) {
+    line(key, fields::text_at(alert, key));
+  }
   const nlohmann::json& roles = slack::child(alert, "roles");
   for (const auto& role : roles.items()) {
     line("role " + slack::escape_control(role.key()), fields::text_at(roles, role.key()));

@@ -12,7 +12,6 @@
 #include "node/core/display_text.h"
 #include "node/os/log.h"
 #include "node/os/named_file.h"
-#include "slack/json/json_file.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/form.h"
 
@@ -30,10 +29,8 @@ struct ApplyOptions {
 };
 
 crdt::Result<nlohmann::json> read_apply_file(const std::string& path) {
-  const auto text = read_text_input(path);
-  if (!text) return text.error();
-  auto parsed = slack::parse_edited_file(*text);
-  if (!parsed) return crdt::Error(path + ": " + parsed.error().message);
+  auto parsed = read_edited_file(path);
+  if (!parsed) return parsed;
   if (!parsed->is_object()) return crdt::Error(path + ": $: expected an object");
   if (slack::json_text(*parsed).size() <= kApplyFileBytesMax) return parsed;
   return crdt::Error(path + " has more than " + std::to_string(kApplyFileBytesMax >> 10) +

@@ -117,13 +117,9 @@ crdt::Result<json> value_to_set(const ConfigOptions& options) {
     return strict && is_object ? slack::parse_json_file(*options.value) : value_of(*options.value);
   }
   if (options.value_file.empty()) return crdt::Error("a value or --file is required");
+  if (strict) return read_edited_file(options.value_file);
   const auto bytes = read_text_input(options.value_file);
   if (!bytes) return bytes.error();
-  if (strict) {
-    auto value = slack::parse_edited_file(*bytes);
-    if (!value) return crdt::Error(options.value_file + ": " + value.error().message);
-    return value;
-  }
   const auto text = slack::decode_text_file(*bytes);
   return value_of(std::string(without_padding(text ? *text : *bytes)));
 }

@@ -59,7 +59,17 @@ export type Conflict = {
   values: { choice: string; text: string; by: Person; at: string; shown: boolean }[];
 };
 
+export type IncidentPage = {
+  id: string;
+  state: "escalating" | "unanswered" | "acknowledged" | "stopped";
+  policy: string | null;
+  started_at: string;
+  people: Person[];
+  acknowledgements: { by: Person; at: string }[];
+};
+
 export type Incident = Summary & {
+  pages?: IncidentPage[]; // An older peer has none.
   version: string;
   declared_by: Person | null;
   roles: { name: string; person: Person }[];
@@ -139,6 +149,33 @@ export type SignIn = {
   signed_in_at: string;
   expires_at: string;
 };
+
+export type Names = Record<string, string | undefined>;
+export type Shift = { start: string; end: string; person: string | null };
+export type Override = Shift & { id: string | null; replaces: string | null };
+
+export type Schedule = {
+  name: string;
+  zone: string;
+  on_call: { person: string | null; until: string | null };
+  shifts: Shift[];
+  overrides: Override[];
+  people: string[];
+  names: Names;
+  may_override: boolean;
+};
+
+export type Policy = {
+  name: string;
+  steps: { people: string[]; schedules: string[]; wait: string }[];
+  repeat: number;
+  ack_timeout: string | null;
+};
+
+export type OnCallWarning = { code: string; message: string; remedy: string; urgent: boolean };
+/** Has `after`, and one channel's name with its address. */
+export type Contact = Record<string, string | true | null>;
+export type Contacts = { person: string; contacts: Contact[]; channels: string[] };
 
 export type Pair = { name: string; picture: string; picture_state: string; picture_error: string };
 

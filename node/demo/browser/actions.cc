@@ -47,7 +47,7 @@ crdt::Result<std::string> PageActions::perform(std::string_view action, const Js
       {"message", &PageActions::use_message}, {"submit", &PageActions::submit},
       {"close", &PageActions::close_modal},   {"home", &PageActions::open_home},
       {"status", &PageActions::set_status},   {"connect", &PageActions::connect},
-      {"task", &PageActions::add_task}};
+      {"task", &PageActions::add_task},       {"acknowledge", &PageActions::acknowledge}};
   if (action == "control") return control(request);
   for (const auto& [name, method] : kActions) {
     if (name != action) continue;
@@ -178,6 +178,23 @@ PageActions::Done PageActions::connect(const ChatActor& actor, const Json&) {
   if (!world_.cluster.running(actor.peer)) return crdt::Error(name_of(actor.peer) + " is down");
   const std::uint16_t port = world_.cluster.slack_port(actor.peer);
   return DemoSlack::consent(actor.user, {port, port});
+}
+
+PageActions::Done PageActions::acknowledge(const ChatActor& actor, const Json& request) {
+  const auto pushes = world_.phone.pushes();
+  const auto push =
+      std::ranges::find(pushes, slack::string_at(request, "id"), &DemoPhone::Push::id);
+  const std::size_t path =
+      push == pushes.end() ? std::string::npos : push->action_url.find("/paging/");
+  if (path == std::string::npos) return crdt::Error("this page has ended");
+  if (!world_.cluster.running(actor.peer)) return crdt::Error(name_of(actor.peer) + " is down");
+  const auto answer =
+      world_.cluster.send(actor.peer, {"POST", push->action_url.substr(path), {}, ""});
+  if (!answer) return answer.error();
+  if (answer->status != 200)
+    return crdt::Error(name_of(actor.peer) + " refused the acknowledgement");
+  world_.phone.dismiss(push->id);
+  return {};
 }
 
 PageActions::Done PageActions::add_task(const ChatActor& actor, const Json& request) {

@@ -38,6 +38,8 @@ class PageActions {
   [[nodiscard]] Done connect(const ChatActor& actor, const Json& request);
   // Adds a task for the user through the HTTP API, as the console does.
   [[nodiscard]] Done add_task(const ChatActor& actor, const Json& request);  // incident, text
+  // Presses the action of a push. The load balancer chooses the peer.
+  [[nodiscard]] Done acknowledge(const ChatActor& actor, const Json& request);  // id
 
   DemoWorld world_;
   DemoChat chat_;

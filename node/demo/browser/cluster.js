@@ -4,6 +4,7 @@ import { h } from "../../console/ui/dom.js";
 import { plural } from "../../console/ui/format.js";
 import { icon } from "../../console/ui/icons.js";
 import { badge, button, card, select } from "../../console/ui/widgets.js";
+import { phoneView } from "./phone.js";
 import { chosen, control, reported, state, takePeer } from "./store.js";
 import { toneOf, topologyView } from "./topology.js";
 
@@ -85,6 +86,7 @@ function surroundings() {
 
 export function clusterView() {
   return h("div.cluster-pane",
+    phoneView(),
     card("Cluster", agreement(), topologyView(), h("ul", state().cluster.peers.map(peerRow))),
     h("section.card", { "aria-label": "Around the cluster" }, surroundings()));
 }

@@ -130,6 +130,11 @@ nlohmann::json demo_slack_state(DemoSlack& slack, const std::string& user, std::
 
 nlohmann::json demo_cluster_state(const DemoWorld& world) {
   nlohmann::json state = {{"firing", world.controls.alerts().firing(kDemoAlert)}};
+  state["pushes"] = nlohmann::json::array();
+  for (const DemoPhone::Push& push : world.phone.pushes()) {
+    state["pushes"].push_back(
+        {{"id", push.id}, {"to", push.topic}, {"title", push.title}, {"message", push.message}});
+  }
   for (int peer = 1; peer <= world.cluster.size(); ++peer) {
     state["peers"].push_back(page_peer(world.cluster, peer));
   }

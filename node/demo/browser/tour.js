@@ -1,9 +1,10 @@
-// The guided tour: an incident during a Slack outage and a partition.
+// The guided tour: a page and an incident during a Slack outage and a partition.
 
 import { h } from "../../console/ui/dom.js";
 import { icon } from "../../console/ui/icons.js";
 import { button } from "../../console/ui/widgets.js";
 import { peersAgree } from "./cluster.js";
+import { acknowledge } from "./phone.js";
 import { act, choose, control, reported, state, takePeer, until } from "./store.js";
 
 /** @param {number} peer */
@@ -15,7 +16,11 @@ async function repairCluster() {
   for (const peer of state().cluster.peers) if (!peer.up) await control(`start ${peer.number}`);
 }
 
-/** @type {{title: string, text: string, action: string, run: () => Promise<unknown>}[]} */
+/**
+ * A step with `done` also ends when the visitor has done it elsewhere on the page.
+ * @type {{title: string, text: string, action: string, run: () => Promise<unknown>,
+ *   done?: () => boolean}[]}
+ */
 const STEPS = [
   {
     title: "Work in Slack",
@@ -37,22 +42,46 @@ const STEPS = [
     run: () => control("slack down"),
   },
   {
-    title: "An alert fires",
-    text: "Alertmanager notifies one peer. It opens an incident without Slack, and the other " +
-      "peers learn of it.",
-    action: "Fire the alert",
+    title: "A peer dies",
+    text: "No peer is special. The other two carry on, and take over its work.",
+    action: "Kill a peer",
     async run() {
       await repairCluster();
-      await choose({ pane: "cluster" });
-      await control(`alert ${takePeer()} firing`);
-      await until("the incident", () => incidentAt(1) && incidentAt(3) && peersAgree());
+      await choose({ pane: "cluster", peer: 0 });
+      await control("kill 1");
     },
   },
   {
+    title: "An alert fires",
+    text: "Alertmanager notifies one peer. It opens an incident without Slack, and Muster pages " +
+      "Ann, who is on call.",
+    action: "Fire the alert",
+    async run() {
+      // After an earlier tour, a new firing is needed for a new page.
+      if (state().cluster.firing) await control(`alert ${takePeer()} resolved`);
+      await control(`alert ${takePeer()} firing`);
+      await until("the page", () => state().cluster.pushes.length > 0);
+    },
+  },
+  {
+    title: "Ann answers",
+    text: "Press Acknowledge on the phone. Any peer takes the answer. Without it, Bob is paged " +
+      "after two minutes.",
+    action: "Acknowledge for her",
+    done: () => state().cluster.pushes.length === 0,
+    run: () => Promise.all(state().cluster.pushes.slice(0, 1).map(acknowledge)),
+  },
+  {
     title: "The network splits",
-    text: "Peer 3 loses both of its links. Each side keeps accepting changes.",
+    text: "Peer 1 returns and catches up. Then peer 3 loses both of its links. Each side keeps " +
+      "accepting changes.",
     action: "Cut off peer 3",
-    run: () => control("cut 1 3").then(() => control("cut 2 3")),
+    async run() {
+      await repairCluster();
+      await until("the incident", () => incidentAt(1) && incidentAt(3) && peersAgree());
+      await control("cut 1 3");
+      await control("cut 2 3");
+    },
   },
   {
     title: "Both sides work",
@@ -111,6 +140,7 @@ async function advance() {
 }
 
 export function tourView() {
+  if (!running && STEPS[current]?.done?.()) current += 1;
   const { title, text, action } = STEPS[current] ?? END;
   return h("section.card.tour", { "aria-label": "Tour" },
     h("ol.tour-steps", STEPS.map((step, index) =>

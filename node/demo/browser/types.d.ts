@@ -109,7 +109,14 @@ export interface Peer {
   incident: Summary | null; // The newest open one.
 }
 
+export interface Push {
+  id: string;
+  to: string; // A user's handle.
+  title: string;
+  message: string;
+}
+
 export interface State {
   slack: Slack;
-  cluster: { firing: boolean; peers: Peer[] };
+  cluster: { firing: boolean; peers: Peer[]; pushes: Push[] };
 }

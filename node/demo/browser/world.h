@@ -2,6 +2,7 @@
 #pragma once
 
 #include "node/demo/harness/demo_cluster.h"
+#include "node/demo/harness/phone.h"
 #include "node/demo/prompt/controls.h"
 #include "node/demo/prompt/personas.h"
 #include "node/demo/prompt/slack.h"
@@ -13,6 +14,7 @@ struct DemoWorld {
   DemoSlack& slack;
   DemoPersonas& personas;
   DemoControls& controls;
+  DemoPhone& phone;
 };
 
 }  // namespace node::cli

@@ -4,6 +4,7 @@
 #include "slack/chat/front/modals.h"
 #include "slack/chat/front/new_channel.h"
 #include "slack/chat/front/web_link.h"
+#include "slack/incident/on_call_command.h"
 #include "slack/incident/respond.h"
 #include "slack/incident/view/settings_report.h"
 
@@ -33,8 +34,9 @@ Outcome offer_form(const OpenForm& form, std::string_view command_name) {
 Outcome run_text(Session& session, std::string_view text, bool quiet) {
   const SlashCommand& sender = session.sender();
   const Situation& situation = session.situation();
-  const std::vector<Command> commands =
-      parse(text, vocabulary_of(sender, situation.settings, session.document()));
+  Vocabulary vocabulary = vocabulary_of(sender, situation.settings, session.document());
+  vocabulary.on_call_names = on_call_names_for(session.context(), sender.user_id);
+  const std::vector<Command> commands = parse(text, vocabulary);
   const Command& first = commands.front();
   const bool calls_slack = session.services().shared.calls_slack;
   if (const auto* declare = std::get_if<Declare>(&first);
@@ -55,6 +57,10 @@ Outcome run_text(Session& session, std::string_view text, bool quiet) {
   }
   if (const auto* command = std::get_if<Export>(&first); command && calls_slack) {
     return start_export(session, *command);
+  }
+  if (const auto* on_call = std::get_if<OnCall>(&first)) {
+    return {.reply = run_on_call(session.context(), *on_call, sender.user_id, sender.id).reply,
+            .verb = "oncall"};
   }
   if (const auto* past = std::get_if<ShowPast>(&first)) return show_past(session, *past);
   if (const auto* stats = std::get_if<ShowStats>(&first)) return show_stats(session, *stats);

@@ -80,7 +80,7 @@ void HomePublisher::check_next_channel(const JobPtr& job) {
     const auto entry = shared_.directory.entries().find(job->outside.back());
     if (entry == shared_.directory.entries().end()) continue;
     const ChannelId channel{job->installation, entry->second.channel};
-    const auto is_public = shared_.visibility.is_public(channel, context_.now().steady);
+    const auto is_public = shared_.visibility.find(channel, context_.now().steady);
     if (is_public == true) job->visible.push_back(entry->first);
     if (is_public) continue;
     const auto on_info = [this, job, channel](const ApiOutcome& outcome) {

@@ -134,9 +134,8 @@ Outcome on_channel_change(Session& session, const ChannelEvent& event) {
   const auto set_archived = [&](bool on) {
     return context.update(id.incident_key(), session.sender().signed_at, [&](crdt::Edit& edit) {
       if (event.type.ends_with("_deleted")) edit.write(kDeletedPath, "");
-      if (on != edit.document().at(kArchivedPath).empty()) return;
-      on ? edit.write(kArchivedPath, "") : edit.remove(kArchivedPath);
-      if (on) mark_alerts_seen(edit);
+      if (on && edit.document().at(kArchivedPath).empty()) mark_alerts_seen(edit);
+      set_presence(edit, kArchivedPath, on);
     });
   };
   if (event.type == "member_joined_channel" && user == event.bot_user_id) {

@@ -12,7 +12,7 @@
 #include "crdt/base/instant.h"
 #include "slack/chat/scope.h"
 #include "slack/feature/backlog.h"
-#include "slack/incident/model/channel_key.h"
+#include "slack/incident/vocabulary/channel_key.h"
 #include "slack/outbound/web_api.h"
 
 namespace slack::chat {

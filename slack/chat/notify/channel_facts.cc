@@ -15,11 +15,6 @@
 namespace slack::chat {
 namespace {
 
-void set_presence(crdt::Edit& edit, std::string_view path, bool present) {
-  if (present == edit.document().at(path).empty())
-    present ? edit.write(path, "") : edit.remove(path);
-}
-
 // Removes the path unless it has been written since the document was at `start`. Returns whether
 // the path is absent afterwards.
 bool remove_if_older(crdt::Edit& edit, std::string_view path, const crdt::VersionVector& start) {
@@ -34,8 +29,13 @@ bool remove_if_older(crdt::Edit& edit, std::string_view path, const crdt::Versio
 }  // namespace
 
 crdt::VersionVector context_of(FeatureContext& context, const std::string& key) {
-  const auto document = context.copy_of(key);
-  return document ? document->context() : crdt::VersionVector();
+  const auto document = context.document(key);
+  return document ? (*document)->context() : crdt::VersionVector();
+}
+
+void set_presence(crdt::Edit& edit, std::string_view path, bool present) {
+  if (present == edit.document().at(path).empty())
+    present ? edit.write(path, "") : edit.remove(path);
 }
 
 void forget_members(crdt::Edit& notices) {

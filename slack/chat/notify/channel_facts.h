@@ -9,13 +9,18 @@
 
 #include "slack/chat/scope.h"
 #include "slack/feature/context.h"
-#include "slack/incident/model/channel_key.h"
+#include "slack/incident/model/incident.h"
 
 namespace slack::chat {
 
 // Whether a failed lookup says something about the channel, and not only about the call.
 [[nodiscard]] inline bool is_final_answer(const ApiOutcome& outcome) {
   return !outcome.transient() && outcome.verdict != ApiVerdict::kNoAccess;
+}
+
+// Whether the incident has a channel that Slack can be asked about.
+[[nodiscard]] inline bool has_facts(const Incident& incident) {
+  return incident.channel && !incident.merged_into && !incident.direct && !incident.deleted;
 }
 
 enum class LookupCause {
@@ -25,7 +30,11 @@ enum class LookupCause {
 };
 
 // Returns the version of a document, from which to tell later what has been written since.
+// Invalidates document pointers.
 [[nodiscard]] crdt::VersionVector context_of(FeatureContext& context, const std::string& key);
+
+// Writes or removes an empty leaf, unless that would change nothing.
+void set_presence(crdt::Edit& edit, std::string_view path, bool present);
 
 void forget_members(crdt::Edit& notices);
 

@@ -56,10 +56,7 @@ void ChannelSweep::check(const ChannelId& id) {
   const auto document = context_.copy_of(id.incident_key());
   if (!document) return;
   const Incident incident = read_incident(*document, id);
-  if (!incident.declared || !incident.channel || incident.merged_into || incident.direct ||
-      incident.deleted) {
-    return;
-  }
+  if (!incident.declared || !incident.channel || !has_facts(incident)) return;
   const ChannelId address = *incident.channel;
   if (!context_.owns(std::string(kBoardKeyPrefix) + address.installation)) return;
   next_step_ = context_.now().steady + kCallEvery;

@@ -10,10 +10,6 @@
 namespace slack::chat {
 namespace {
 
-bool has_facts(const Incident& incident) {
-  return incident.channel && !incident.merged_into && !incident.direct && !incident.deleted;
-}
-
 // A request's time can be ahead of this peer's clock, which must not cause endless lookups.
 crdt::WallTime last_change(const Turn& turn) {
   return std::min(time_of(crdt::last_handled(turn.document)), turn.now);

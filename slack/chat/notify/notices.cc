@@ -51,6 +51,11 @@ std::string_view channel_emoji(const Event& event) {
       return "🔔";
     case kAlertResolved:
       return "🔕";
+    case kPageStarted:
+    case kPageStepSkipped:
+    case kPageAcknowledged:
+    case kPageUnanswered:
+      return "📟";
     default:
       return "";
   }

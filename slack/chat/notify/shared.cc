@@ -37,33 +37,12 @@ void Directory::update(const ChannelId& id, const crdt::Document& document,
   if (entry.open || !entry.assignees.empty()) entries_.emplace(id, std::move(entry));
 }
 
-std::optional<bool> Visibility::is_public(const ChannelId& channel, crdt::Instant now) const {
-  const auto found = known_.find(channel);
-  if (found == known_.end() || found->second.second + kValidFor <= now) return std::nullopt;
-  return found->second.first;
-}
-
 void Visibility::learn(const ChannelId& channel, crdt::Instant now, const ApiOutcome& outcome) {
   if (outcome.transient()) return;
-  // Slack's rate limit keeps the number of valid entries small.
-  std::erase_if(known_, [&](const auto& entry) { return entry.second.second + kValidFor <= now; });
   const nlohmann::json info = child(outcome.json(), "channel");
   const bool is_public =
       child(info, "is_private") == false && !true_at(info, "is_im") && !true_at(info, "is_mpim");
-  known_[channel] = {is_public, now};
-}
-
-std::optional<bool> Outsiders::contains(const std::string& installation, const std::string& user,
-                                        crdt::Instant now) const {
-  const auto found = known_.find({installation, user});
-  if (found == known_.end() || found->second.second + kValidFor <= now) return std::nullopt;
-  return found->second.first;
-}
-
-void Outsiders::learn(const std::string& installation, const std::string& user, crdt::Instant now,
-                      bool is_outsider) {
-  std::erase_if(known_, [&](const auto& entry) { return entry.second.second + kValidFor <= now; });
-  known_[{installation, user}] = {is_outsider, now};
+  store(channel, now, is_public);
 }
 
 }  // namespace slack::chat

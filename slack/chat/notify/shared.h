@@ -38,34 +38,34 @@ class Directory {
   std::map<ChannelId, Entry> entries_;
 };
 
-// Remembers for a short time which channels Slack has said are public.
-class Visibility {
+// Remembers Slack's answers to one kind of question for a minute.
+template <class Key>
+class RecentAnswers {
  public:
   static constexpr std::chrono::seconds kValidFor{60};
 
   // Returns nothing if Slack has to be asked.
-  [[nodiscard]] std::optional<bool> is_public(const ChannelId& channel, crdt::Instant now) const;
-  // Takes the result of conversations.info. A refusal counts as not public.
-  void learn(const ChannelId& channel, crdt::Instant now, const ApiOutcome& outcome);
-  void forget(const ChannelId& channel) { known_.erase(channel); }
+  [[nodiscard]] std::optional<bool> find(const Key& key, crdt::Instant now) const {
+    const auto found = known_.find(key);
+    if (found == known_.end() || found->second.second <= now) return std::nullopt;
+    return found->second.first;
+  }
+  void store(const Key& key, crdt::Instant now, bool answer) {
+    // Slack's rate limit keeps the number of valid entries small.
+    std::erase_if(known_, [&](const auto& entry) { return entry.second.second <= now; });
+    known_[key] = {answer, now + kValidFor};
+  }
+  void forget(const Key& key) { known_.erase(key); }
 
  private:
-  std::map<ChannelId, std::pair<bool, crdt::Instant>> known_;
+  std::map<Key, std::pair<bool, crdt::Instant>> known_;  // With the time at which each expires.
 };
 
-// Remembers for a short time which users Slack has said are guests or from another organization.
-class Outsiders {
+// Whether a channel is public.
+class Visibility : public RecentAnswers<ChannelId> {
  public:
-  static constexpr std::chrono::minutes kValidFor{1};
-
-  // Returns nothing if Slack has to be asked.
-  [[nodiscard]] std::optional<bool> contains(const std::string& installation,
-                                             const std::string& user, crdt::Instant now) const;
-  void learn(const std::string& installation, const std::string& user, crdt::Instant now,
-             bool is_outsider);
-
- private:
-  std::map<std::pair<std::string, std::string>, std::pair<bool, crdt::Instant>> known_;
+  // Takes the result of conversations.info. A refusal counts as not public.
+  void learn(const ChannelId& channel, crdt::Instant now, const ApiOutcome& outcome);
 };
 
 struct Shared {
@@ -73,7 +73,8 @@ struct Shared {
   SettingsCache settings;
   Directory directory;
   Visibility visibility;
-  Outsiders outsiders;
+  // Whether a user is a guest or from another organization, by installation and user.
+  RecentAnswers<std::pair<std::string, std::string>> outsiders;
   ChannelBacklog waiting_channels;
   std::optional<work::Queue<std::string>> merges;  // Channels. The notice feature runs it.
   StatsSource* stats = nullptr;  // Owned by the model feature, if this replica runs it.

@@ -25,7 +25,7 @@ void propose_channel_lookup(Turn& turn) {
 
 std::optional<bool> is_public(Turn& turn) {
   if (turn.incident.direct || turn.record.is_private || !turn.incident.channel) return false;
-  const auto known = turn.handle.shared.visibility.is_public(turn.address(), turn.steady());
+  const auto known = turn.handle.shared.visibility.find(turn.address(), turn.steady());
   if (!known) propose_channel_lookup(turn);
   return known;
 }
@@ -34,14 +34,14 @@ std::optional<bool> is_public_to(Turn& turn, const std::string& user) {
   const std::optional<bool> shown = is_public(turn);
   if (shown != true || members_of(turn.document, turn.notices).contains(user)) return shown;
   const users::Query query{turn.address().installation, user};
-  const auto known = turn.handle.shared.outsiders.contains(query.installation, user, turn.steady());
+  const auto known = turn.handle.shared.outsiders.find({query.installation, user}, turn.steady());
   if (known) return !*known;
   const auto on_result = [handle = turn.handle, query](const ApiOutcome& outcome) {
     if (!is_final_answer(outcome)) return;
     const auto member = users::finish_lookup(handle.context, query, outcome).membership;
     // The installation is either a workspace or an organization.
     const bool outsider = !member || member->is_outsider({query.installation, query.installation});
-    handle.shared.outsiders.learn(query.installation, query.user, handle.context.now().steady,
+    handle.shared.outsiders.store({query.installation, query.user}, handle.context.now().steady,
                                   outsider);
   };
   turn.propose("guest check " + user, kUserInfo, {users::lookup_arguments(query), on_result});

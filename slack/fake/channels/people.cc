@@ -159,14 +159,6 @@ void People::set_member(crdt::WallTime now, const std::string& channel, const st
                      {"team", setup_.team}});
 }
 
-void People::archive(crdt::WallTime now, const std::string& channel, const std::string& user) {
-  SlackChannel& archived = directory_.at(channel);
-  archived.archived = true;
-  events_.push(now, {{"type", archived.is_private ? "group_archive" : "channel_archive"},
-                     {"channel", channel},
-                     {"user", user}});
-}
-
 void People::delete_channel(crdt::WallTime now, const std::string& channel) {
   events_.push(now,
                {{"type", directory_.at(channel).is_private ? "group_deleted" : "channel_deleted"},

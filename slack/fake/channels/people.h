@@ -44,8 +44,7 @@ class People {
   // Queues member_joined_channel or member_left_channel, unless nothing changes.
   void set_member(crdt::WallTime now, const std::string& channel, const std::string& user,
                   bool is_member);
-  // These queue channel_archive and channel_deleted, or their equivalents for a private channel.
-  void archive(crdt::WallTime now, const std::string& channel, const std::string& user);
+  // Queues channel_deleted, or group_deleted for a private channel.
   void delete_channel(crdt::WallTime now, const std::string& channel);
   // Queues a message of subtype channel_convert_to_private. The members stay.
   void convert_to_private(crdt::WallTime now, const std::string& channel, const std::string& user);

@@ -6,20 +6,25 @@
 #include "crdt/types/core_leaf.h"
 #include "crdt/types/handled_set.h"
 #include "slack/incident/change/lifecycle.h"
+#include "slack/incident/change/page_changes.h"
 #include "slack/incident/change/task_commands.h"
 #include "slack/incident/change/undo.h"
 #include "slack/incident/settings/store.h"
+#include "slack/oncall/roster.h"
 
 namespace slack::incident {
 
 Situation situation_of(FeatureContext& context, ChannelId id, const Settings& settings) {
   const ClusterView cluster = context.cluster();
-  return {.id = std::move(id),
-          .now = {context.cluster_time(), context.slack_time()},
-          .letter = cluster.letter,
-          .split = cluster.partitioned(),
-          .settings = settings,
-          .playbooks = [&context] { return read_playbooks(context); }};
+  return {
+      .id = std::move(id),
+      .now = {context.cluster_time(), context.slack_time()},
+      .letter = cluster.letter,
+      .split = cluster.partitioned(),
+      .settings = settings,
+      .playbooks = [&context] { return read_playbooks(context); },
+      .may_page =
+          [&context](const std::string& actor) { return oncall::Roster(context).admits(actor); }};
 }
 
 bool apply_command(Draft& draft, const Command& command, std::size_t index) {
@@ -46,6 +51,10 @@ bool apply_command(Draft& draft, const Command& command, std::size_t index) {
     set_role(draft, *role);
   } else if (const auto* snooze = std::get_if<Snooze>(&command)) {
     snooze_reminders(draft, *snooze);
+  } else if (const auto* page = std::get_if<StartPage>(&command)) {
+    run_page_command(draft, *page);
+  } else if (std::holds_alternative<Acknowledge>(command)) {
+    acknowledge_pages(draft);
   } else {
     return false;
   }
@@ -90,6 +99,17 @@ std::optional<Question> commit_draft(FeatureContext& context, const Situation& s
   write(draft);
   if (!draft.changed()) return draft.refusal();
   return commit_changes(context, draft) ? std::nullopt : std::optional(failed);
+}
+
+bool commit_writes(FeatureContext& context, const Situation& situation, const RequestOrigin& origin,
+                   const std::function<void(Draft&)>& write) {
+  const std::string key = situation.id.incident_key();
+  auto edit = context.edit(key, origin);
+  if (!edit) return false;
+  Draft draft(*edit, situation);
+  write(draft);
+  if (draft.changed()) return commit_changes(context, draft);
+  return edit->empty() || context.commit({{{key, edit->finish()}}, {}});
 }
 
 bool commit_changes(FeatureContext& context, Draft& draft) {

@@ -32,6 +32,12 @@ void apply_field(Draft& draft, const SetField& set);
                                                    const RequestOrigin& origin,
                                                    const std::function<void(Draft&)>& write);
 
+// Like commit_draft(), for a `write` that is safe to repeat and may record no event. Returns false
+// if the store failed.
+[[nodiscard]] bool commit_writes(FeatureContext& context, const Situation& situation,
+                                 const RequestOrigin& origin,
+                                 const std::function<void(Draft&)>& write);
+
 // Stores a draft with its idempotency marker, and consumes its edit. Returns false if the store
 // refused it. REQUIRES draft.changed().
 [[nodiscard]] bool commit_changes(FeatureContext& context, Draft& draft);

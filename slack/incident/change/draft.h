@@ -36,6 +36,7 @@ struct Situation {
   std::function<crdt::Result<History>(crdt::WallTime since)> history = [](crdt::WallTime) {
     return History();
   };
+  std::function<bool(const std::string& actor)> may_page = [](const std::string&) { return true; };
 };
 
 struct Offer {

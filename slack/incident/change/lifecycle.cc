@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/incident/change/page_changes.h"
 #include "slack/incident/change/task_commands.h"
 #include "slack/incident/model/incident.h"
 #include "slack/outbound/markup.h"
@@ -58,6 +59,7 @@ void apply_playbook(Draft& draft, const Playbook& playbook) {
       }
     }
   }
+  ensure_paging(draft, playbook.page);
 }
 
 // A playbook that a user has undone runs again only by name.
@@ -116,7 +118,11 @@ bool require_channel(Draft& draft, const Declare& declare) {
 void change_field(Draft& draft, const FieldId& id, const std::string& value) {
   if (draft.refusal() || !is_permitted(draft, id, value) || !draft.set(id, value)) return;
   if (draft.activity().events.back().type == EventType::kResolved) record_follow_ups(draft);
-  if (id.kind == FieldKind::kSeverity && !draft.undoing()) apply_playbooks_of(draft, value);
+  if (id.kind != FieldKind::kSeverity || draft.undoing()) return;
+  apply_playbooks_of(draft, value);
+  if (const Severity* severity = find_severity(draft.settings(), value)) {
+    ensure_paging(draft, severity->page);
+  }
 }
 
 bool ensure_declared(Draft& draft) {

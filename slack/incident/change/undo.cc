@@ -5,6 +5,7 @@
 
 #include "crdt/document/path.h"
 #include "slack/incident/change/lifecycle.h"
+#include "slack/incident/model/pages.h"
 
 namespace slack::incident {
 namespace {
@@ -31,7 +32,8 @@ std::string later_author(const Draft& draft, const std::string& prefix, crdt::Wa
   std::string author;
   crdt::for_each_below(draft.document(), prefix, [&](const auto&, auto leaves, auto) {
     for (const crdt::Leaf& leaf : leaves) {
-      if (time_of(leaf.rank) >= time && leaf.stamp.author != draft.actor()) {
+      if (time_of(leaf.rank) >= time && leaf.stamp.author != draft.actor() &&
+          leaf.stamp.author != kPagerActor) {
         author = leaf.stamp.author;
       }
     }

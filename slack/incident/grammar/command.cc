@@ -30,6 +30,9 @@ struct VerbNamer {
   std::string_view operator()(const ReopenIncident&) const { return "reopen"; }
   std::string_view operator()(const SetRole&) const { return "role"; }
   std::string_view operator()(const Snooze&) const { return "snooze"; }
+  std::string_view operator()(const StartPage&) const { return "page"; }
+  std::string_view operator()(const Acknowledge&) const { return "ack"; }
+  std::string_view operator()(const OnCall&) const { return "oncall"; }
   std::string_view operator()(const List&) const { return "list"; }
   std::string_view operator()(const ShowTask&) const { return "show"; }
   std::string_view operator()(const ShowPast&) const { return "at"; }

@@ -31,6 +31,8 @@ inline constexpr std::size_t kRefsMax = 20;      // An incident has 12 to 24 tas
 inline constexpr std::size_t kUsersMax = 20;     // More belong in a user group.
 inline constexpr std::size_t kCommandsMax = 20;  // Lines in one message.
 inline constexpr std::chrono::hours kSnoozeMax{24 * 7};
+inline constexpr std::size_t kPageTextCharsMax = 1000;
+inline constexpr std::chrono::days kOverrideMax{70};
 inline constexpr std::chrono::days kLookBackMax{36'500};  // For `at` and `stats`.
 
 inline constexpr std::string_view kMe = "me";
@@ -141,7 +143,29 @@ struct Snooze {
   bool operator==(const Snooze&) const = default;
 };
 
-// --- Commands that change nothing ---
+// Pages either people, or a policy or schedule.
+struct StartPage {
+  std::vector<std::string> users{};
+  std::string name{};
+  std::string text{};
+
+  bool operator==(const StartPage&) const = default;
+};
+
+struct Acknowledge {
+  bool operator==(const Acknowledge&) const = default;
+};
+
+// --- Commands that leave the incident as it is ---
+
+// Shows who is on call, or with `user`, gives a shift to that user.
+struct OnCall {
+  std::string schedule{};  // Empty for all, or for the only one.
+  std::optional<std::string> user{};
+  std::chrono::minutes duration{0};  // Zero for the rest of the current shift.
+
+  bool operator==(const OnCall&) const = default;
+};
 
 enum class Scope { kUnfinished, kAll, kFinished, kMine, kUnassigned, kRemoved };
 
@@ -239,9 +263,10 @@ struct Ask {
   bool operator==(const Ask&) const = default;
 };
 
-using Command = std::variant<Show, Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare,
-                             SetIncident, ReopenIncident, SetRole, Snooze, List, ShowTask,
-                             ShowTimeline, ShowPast, ShowStats, OpenForm, Export, Help, Ask>;
+using Command =
+    std::variant<Show, Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
+                 ReopenIncident, SetRole, Snooze, StartPage, Acknowledge, OnCall, List, ShowTask,
+                 ShowTimeline, ShowPast, ShowStats, OpenForm, Export, Help, Ask>;
 
 [[nodiscard]] std::string to_text(const TaskRef& task);
 // Parses "3", "#3", "7b" or "7b-3f2a".

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <span>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -12,6 +13,11 @@
 
 namespace slack::incident {
 
+struct OnCallNames {
+  std::vector<std::string> policies;
+  std::vector<std::string> schedules;
+};
+
 // What the meaning of an input depends on.
 struct Vocabulary {
   const StatusSet& statuses = StatusSet::standard();
@@ -19,6 +25,7 @@ struct Vocabulary {
   std::string_view command_name = "/ir";
   // Whether the channel has such a task, possibly a removed one. If unset, every task exists.
   std::function<bool(const TaskRef&)> has_task{};
+  std::function<OnCallNames()> on_call_names = [] { return OnCallNames(); };
 };
 
 // Accepts any bytes. Returns 1 to kCommandsMax commands, to be run in order. If there are several,

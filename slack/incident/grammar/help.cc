@@ -16,7 +16,10 @@ constexpr std::size_t kHelpLineCharsMax = 2000;   // See help.h.
 constexpr std::size_t kCommandNameCharsMax = 32;  // Slack's limit for a slash command.
 
 constexpr std::pair<Section, std::string_view> kSectionTitles[] = {
-    {Section::kTasks, "Tasks"}, {Section::kIncident, "The incident"}, {Section::kOther, "Other"}};
+    {Section::kTasks, "Tasks"},
+    {Section::kIncident, "The incident"},
+    {Section::kPaging, "Paging"},
+    {Section::kOther, "Other"}};
 
 // Topics that are not verbs.
 constexpr std::pair<std::string_view, std::string_view> kGuides[] = {

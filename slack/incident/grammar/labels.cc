@@ -109,6 +109,13 @@ struct Labeler {
   std::string operator()(const RunPlaybook& playbook) const {
     return "Run playbook " + playbook.name;
   }
+  std::string operator()(const StartPage& page) const {
+    return "Page " + page.name + names_of(page.users);
+  }
+  std::string operator()(const Acknowledge&) const { return "Acknowledge"; }
+  std::string operator()(const OnCall& command) const {
+    return command.user ? "Put " + names_of({*command.user}) + " on call" : "Show who is on call";
+  }
   std::string operator()(const Undo&) const { return "Undo my last change"; }
   std::string operator()(const ReopenIncident&) const { return "Reopen the incident"; }
   std::string operator()(const OpenForm& form) const {

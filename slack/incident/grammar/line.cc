@@ -92,6 +92,12 @@ Match read_arguments(Shape shape, const Call& call) {
       return read_period(call);
     case Shape::kMoment:
       return read_moment(call);
+    case Shape::kPage:
+      return read_page(call);
+    case Shape::kOnCall:
+      return read_on_call(call);
+    case Shape::kAcknowledge:
+      return without_arguments(call, "the this it all page pages alert incident", Acknowledge{});
     case Shape::kReopen:
       return without_arguments(call, "the this incident", ReopenIncident{});
     case Shape::kUndo:

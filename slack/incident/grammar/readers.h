@@ -33,6 +33,13 @@ struct Call {
 [[nodiscard]] Match read_duration(const Call& call);
 [[nodiscard]] Match read_period(const Call& call);
 [[nodiscard]] Match read_moment(const Call& call);
+// Reads tokens such as "for 2 hours".
+[[nodiscard]] std::optional<std::chrono::minutes> duration_in(Tokens tokens);
+
+// --- paging_readers.cc ---
+
+[[nodiscard]] Match read_page(const Call& call);
+[[nodiscard]] Match read_on_call(const Call& call);
 
 // --- declaration.cc ---
 

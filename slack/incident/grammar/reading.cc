@@ -41,6 +41,15 @@ struct LimitCheck {
   Excess operator()(const Declare& declare) const {
     return text_excess("title", declare.title, kTitleCharsMax);
   }
+  Excess operator()(const StartPage& page) const {
+    if (Excess excess = count_excess("people", page.users.size(), kUsersMax)) return excess;
+    return text_excess("text", page.text, kPageTextCharsMax);
+  }
+  Excess operator()(const OnCall& command) const {
+    if (command.duration <= kOverrideMax) return std::nullopt;
+    return "A shift can be taken or given for at most " + std::to_string(kOverrideMax.count()) +
+           " days.";
+  }
   Excess operator()(const List& list) const {
     return count_excess("people", list.users.size(), kUsersMax);
   }
@@ -111,7 +120,7 @@ bool is_question(Tokens line) {
 
 bool is_change(const Command& command) {
   return holds_any_of<Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
-                      ReopenIncident, SetRole, Snooze>(command);
+                      ReopenIncident, SetRole, Snooze, StartPage, Acknowledge>(command);
 }
 
 std::optional<std::string> exceeded_limit(const Command& command) {

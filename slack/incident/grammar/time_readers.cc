@@ -120,6 +120,11 @@ bool is_about_time(Tokens tokens) {
 
 }  // namespace
 
+std::optional<std::chrono::minutes> duration_in(Tokens tokens) {
+  const auto text = joined_amount(tokens, "for the next and");
+  return text ? parse_duration(*text) : std::nullopt;
+}
+
 Match read_duration(const Call& call) {
   const auto text = joined_amount(call.arguments, "for all the reminder reminders and");
   if (!text) return std::nullopt;

@@ -160,6 +160,21 @@ struct CommandWriter {
            (minutes % 60 == 0 ? std::to_string(minutes / 60) + 'h' : std::to_string(minutes) + 'm');
   }
 
+  std::string operator()(const StartPage& page) const {
+    return "page" + (page.name.empty() ? written_users(page.users) : ' ' + page.name) +
+           (page.text.empty() ? "" : ": " + page.text);
+  }
+
+  std::string operator()(const OnCall& command) const {
+    std::string out = "oncall";
+    if (command.user) out += command.user == kMe ? " take" : " give " + written_user(*command.user);
+    if (!command.schedule.empty()) out += ' ' + command.schedule;
+    const auto minutes = command.duration.count();
+    return minutes == 0 ? out : out + ' ' + std::to_string(minutes) + 'm';
+  }
+
+  std::string operator()(const Acknowledge&) const { return "ack"; }
+
   std::string operator()(const List& list) const {
     constexpr std::string_view kScopeNames[] = {"",      " all",        " finished",
                                                 " mine", " unassigned", " removed"};

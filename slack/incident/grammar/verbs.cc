@@ -91,6 +91,17 @@ constexpr Verb kVerbTable[] = {
     {Section::kIncident, Shape::kFormat, "export", "postmortem post-mortem", "export [json]",
      "Export the postmortem as Markdown or JSON."},
 
+    {Section::kPaging, Shape::kPage, "page", "", "page @ann [TEXT];page POLICY[: TEXT]",
+     "Page people, or start an escalation policy.",
+     "A schedule's name pages whoever is on call. Other text after `page` is a task."},
+    {Section::kPaging, Shape::kAcknowledge, "ack acknowledge", "acked acknowledged", "ack",
+     "Acknowledge the incident's pages, which stops them."},
+    {Section::kPaging, Shape::kOnCall, "oncall on-call", "",
+     "oncall [NAME];oncall take [NAME] [2h];oncall give [NAME] @ann [2h]",
+     "Show who is on call, or take or give a shift.",
+     "The change lasts for the rest of the current shift, unless you give a duration. The name is "
+     "optional if there is only one schedule."},
+
     {Section::kOther, Shape::kUndo, "undo", "", "undo", "Revert your latest change."},
     {Section::kOther, Shape::kPeriod, "stats", "statistics", "stats [30d]",
      "Show statistics of this workspace's incidents.",

@@ -38,7 +38,10 @@ enum class Shape {
   kTopic,
   kPeriod,
   kMoment,
+  kPage,
+  kOnCall,
   // No arguments.
+  kAcknowledge,
   kReopen,
   kUndo,
   kSettings,
@@ -46,7 +49,7 @@ enum class Shape {
   kWeb,
 };
 
-enum class Section { kTasks, kIncident, kOther };
+enum class Section { kTasks, kIncident, kPaging, kOther };
 
 struct Verb {
   Section section;

@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "slack/feature/context.h"
-#include "slack/incident/model/channel_key.h"
+#include "slack/incident/vocabulary/channel_key.h"
 
 namespace slack::incident {
 

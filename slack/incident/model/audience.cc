@@ -7,6 +7,7 @@
 #include "slack/feature/packed.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/model/notice_record.h"
+#include "slack/incident/model/pages.h"
 #include "slack/incident/model/tasks.h"
 #include "slack/incident/vocabulary/alert_source.h"
 #include "slack/incident/vocabulary/status_set.h"
@@ -72,6 +73,7 @@ Privacy privacy_of(FeatureContext& context, const ChannelId& id) {
 std::set<std::string> participants_of(const crdt::Document& document, const Incident& incident) {
   std::set<std::string> people = authors_of(document);
   people.merge(holders_of(document, incident));
+  people.erase(std::string(kPagerActor));
   std::erase_if(people, [&](const auto& user) { return user.empty() || has_left(document, user); });
   return people;
 }
@@ -94,6 +96,11 @@ std::set<std::string> audience_of(const crdt::Document& document, const Incident
                                   const crdt::Document& notices) {
   std::set<std::string> audience = members_of(document, notices);
   audience.merge(holders_of(document, incident));
+  for (const Page& page : incident.open() ? read_pages(document) : std::vector<Page>()) {
+    for (std::string& user : page.people()) {
+      if (!has_left(document, user)) audience.insert(std::move(user));
+    }
+  }
   const auto request = unpack<ChannelRequest>(read_field(document, kWantedPath).value());
   if (!request.user.empty() && !has_left(document, request.user)) audience.insert(request.user);
   // A token cannot join a channel.
@@ -120,6 +127,16 @@ std::string join_names(const std::set<std::string>& names) {
     if (name.find(' ') == std::string::npos) joined.append(name).append(" ");
   }
   return joined;
+}
+
+std::set<std::string> split_names(std::string_view joined) {
+  std::set<std::string> names;
+  while (!joined.empty()) {
+    const std::string_view one = joined.substr(0, joined.find(' '));
+    names.emplace(one);
+    joined.remove_prefix(std::min(one.size() + 1, joined.size()));
+  }
+  return names;
 }
 
 bool has_name(std::string_view joined, std::string_view name) {

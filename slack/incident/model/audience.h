@@ -32,7 +32,8 @@ enum class Privacy { kUnknown, kPublic, kPrivate };
                                                const crdt::Document& notices);
 
 // Returns who may see the incident even if it is private: the members of its channel, those who now
-// hold one of its tasks or roles, the user who waits to be invited, and the token that declared it.
+// hold one of its tasks or roles, those who were paged while it is open, the user who waits to be
+// invited, and the token that declared it.
 [[nodiscard]] std::set<std::string> audience_of(const crdt::Document& document,
                                                 const Incident& incident,
                                                 const crdt::Document& notices);
@@ -43,6 +44,7 @@ enum class Privacy { kUnknown, kPublic, kPrivate };
 
 // A set of names in one string, for stored rows. Each name is followed by a space.
 [[nodiscard]] std::string join_names(const std::set<std::string>& names);
+[[nodiscard]] std::set<std::string> split_names(std::string_view joined);
 [[nodiscard]] bool has_name(std::string_view joined, std::string_view name);
 
 // Whether incidents of kDefaultWorkspace can only belong to one installation.

@@ -20,7 +20,7 @@ struct EventInfo {
 };
 
 // Indexed by EventType.
-constexpr std::array<EventInfo, 36> kEventInfo{{
+constexpr std::array<EventInfo, 42> kEventInfo{{
     {"task.added"},
     {"task.edited", FieldKind::kText},
     {"task.status_changed", FieldKind::kStatus},
@@ -57,8 +57,14 @@ constexpr std::array<EventInfo, 36> kEventInfo{{
     {"alert.fired"},
     {"alert.resolved"},
     {"alert.capped"},
+    {"page.started"},
+    {"page.step_skipped"},
+    {"page.sent"},
+    {"page.failed"},
+    {"page.acknowledged"},
+    {"page.unanswered"},
 }};
-static_assert(kEventInfo.size() == static_cast<std::size_t>(EventType::kAlertsCapped) + 1);
+static_assert(kEventInfo.size() == static_cast<std::size_t>(EventType::kPageUnanswered) + 1);
 
 auto texts_of(auto& event) {
   return std::array{&event.task,   &event.label, &event.subject,
@@ -77,6 +83,7 @@ std::optional<Event> decode_event(std::string_view bytes) {
   if (!type) return std::nullopt;
   Event event{*type};
   for (std::string* text : texts_of(event)) *text = in.short_run();
+  if (in.left() > 0) event.page = in.short_run();
   return event;
 }
 
@@ -118,6 +125,7 @@ crdt::Record activity_record(std::string_view document_key, const Activity& acti
     crdt::ByteWriter one;
     one.reserve(128).short_run(name_of(event.type));
     for (const std::string* text : texts_of(event)) one.short_run(*text);
+    if (!event.page.empty()) one.short_run(event.page);
     out.short_run(one.take());
   }
   crdt::Bytes value = out.take();

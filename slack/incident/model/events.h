@@ -53,6 +53,12 @@ enum class EventType {
   kAlertFired,
   kAlertResolved,
   kAlertsCapped,
+  kPageStarted,
+  kPageStepSkipped,
+  kPageSent,
+  kPageFailed,
+  kPageAcknowledged,
+  kPageUnanswered,
 };
 
 // Such as "task.added".
@@ -69,6 +75,7 @@ struct Event {
   std::string before{};  // As value_of() returns it.
   std::string after{};
   std::string displaced{};  // Another user who had set `before` within the last minute.
+  std::string page{};       // The page's id, if the event concerns one.
 
   // The field that the event changed, if any.
   [[nodiscard]] std::optional<FieldId> field() const;

@@ -10,6 +10,7 @@
 //   c/merged          the incident that has taken over this one's data (merge.h)
 //   c/from/<name>     an incident that was merged into this one
 //   i/alert/<name>    see alert_marks.h
+//   i/page/<id>/...   see pages.h
 //   i/visitor/<user>  present if the user has changed the incident from outside its channel
 //   i/channel         the name of the channel, as Slack last reported it
 //   i/wanted          a ChannelRequest, until the channel exists
@@ -22,8 +23,8 @@
 #include <utility>
 #include <vector>
 
-#include "slack/incident/model/channel_key.h"
 #include "slack/incident/model/field.h"
+#include "slack/incident/vocabulary/channel_key.h"
 
 namespace slack::incident {
 

@@ -8,6 +8,7 @@
 #include "slack/incident/grammar/command.h"
 #include "slack/json/json_reader.h"
 #include "slack/json/value_reader.h"
+#include "slack/oncall/values.h"
 #include "slack/outbound/markup.h"
 #include "slack/text/ascii.h"
 
@@ -15,7 +16,6 @@ namespace slack::incident {
 namespace {
 
 constexpr std::size_t kListItemsMax = 16;  // Of statuses and severities. Help lists them all.
-constexpr std::size_t kSettingNameCharsMax = 32;
 constexpr std::size_t kSeverityCharsMax = 16;
 constexpr std::size_t kPermittedUsersMax = 500;
 constexpr std::int64_t kReminderMinutesMax = std::int64_t{7} * 24 * 60;
@@ -52,9 +52,10 @@ void read_severities(const ValueReader& list, std::vector<Severity>& severities)
   if (!list.present()) return;
   severities.clear();
   for (const ValueReader& item : list.items(1, kListItemsMax)) {
-    item.expect_keys({"name", "label", "description"});
+    item.expect_keys({"name", "label", "description", "page"});
     Severity severity{read_severity_name(item["name"]), item["label"].text(1, kSeverityCharsMax)};
     if (item["description"].present()) severity.description = item["description"].text(0, 50);
+    if (item["page"].present()) severity.page = oncall::read_name(item["page"]);
     for (const Severity& other : severities) {
       if (other.name == severity.name || to_lower(other.label) == to_lower(severity.label)) {
         item.fail("another severity has the same name or label");
@@ -184,11 +185,6 @@ crdt::Result<Settings> parse_settings(std::string_view json) {
   return settings;
 }
 
-bool is_setting_name(std::string_view name) {
-  return !name.empty() && name.size() <= kSettingNameCharsMax && is_lower(name.front()) &&
-         has_only(name, "-_");
-}
-
 crdt::Result<Playbook> parse_playbook(std::string_view name, std::string_view json) {
   if (!is_setting_name(name)) return crdt::Error("$: " + std::string(kSettingNameRule));
   const auto parsed = parse_json(json);
@@ -197,14 +193,17 @@ crdt::Result<Playbook> parse_playbook(std::string_view name, std::string_view js
   if (parsed->is_null()) return playbook;
   std::optional<crdt::Error> error;
   const ValueReader root(*parsed, error);
-  root.expect_keys({"severities", "tasks"});
+  root.expect_keys({"page", "severities", "tasks"});
   if (root["severities"].present()) {
     for (const ValueReader& item : root["severities"].items(0, kListItemsMax)) {
       playbook.severities.insert(read_severity_name(item));
     }
   }
-  for (const ValueReader& item : root["tasks"].items(1, kPlaybookTasksMax)) {
-    playbook.tasks.push_back(read_preset(item));
+  if (root["page"].present()) playbook.page = oncall::read_name(root["page"]);
+  if (playbook.page.empty() || root["tasks"].present()) {
+    for (const ValueReader& item : root["tasks"].items(1, kPlaybookTasksMax)) {
+      playbook.tasks.push_back(read_preset(item));
+    }
   }
   if (error) return *error;
   return playbook;

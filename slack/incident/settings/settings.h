@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "crdt/base/result.h"
+#include "slack/feature/shared_config.h"
 #include "slack/incident/vocabulary/severity.h"
 #include "slack/incident/vocabulary/status_set.h"
 
@@ -75,12 +76,8 @@ struct Playbook {
   std::string name;
   std::set<std::string, std::less<>> severities{};  // Setting one of them runs the playbook.
   std::vector<PresetTask> tasks{};
+  std::string page{};  // The policy that it pages, if any.
 };
-
-// Whether `name` can name a playbook or a read model.
-[[nodiscard]] bool is_setting_name(std::string_view name);
-inline constexpr std::string_view kSettingNameRule =
-    "a name has 1 to 32 of a-z, 0-9, - and _, and starts with a-z";
 
 // An error starts with the JSON path of the invalid value.
 [[nodiscard]] crdt::Result<Settings> parse_settings(std::string_view json);

@@ -4,11 +4,6 @@
 
 namespace slack::incident {
 
-std::string_view config_value(const crdt::Document& document) {
-  const crdt::Leaf* value = document.winner("value");
-  return value == nullptr ? "null" : std::string_view(value->value);
-}
-
 const Settings& SettingsCache::get(FeatureContext& context) {
   static const std::string kKey(kSettingsDocument);
   const auto version = context.version(kKey);
@@ -34,7 +29,8 @@ std::vector<Playbook> read_playbooks(FeatureContext& context) {
     const auto document = context.copy_of(key);
     if (!document) continue;
     auto playbook = parse_playbook(key.substr(prefix.size()), config_value(*document));
-    if (playbook && !playbook->tasks.empty()) playbooks.push_back(*std::move(playbook));
+    if (!playbook || (playbook->tasks.empty() && playbook->page.empty())) continue;
+    playbooks.push_back(*std::move(playbook));
   }
   return playbooks;
 }

@@ -13,9 +13,6 @@ namespace slack::incident {
 inline constexpr std::string_view kSettingsDocument = "config/incident/settings";
 inline constexpr std::size_t kPlaybooksMax = 100;  // Further ones are ignored.
 
-// The JSON text in a config key's document, or "null".
-[[nodiscard]] std::string_view config_value(const crdt::Document& document);
-
 class SettingsCache {
  public:
   // An invalid or corrupt value leaves the previous settings in force.

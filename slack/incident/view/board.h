@@ -6,8 +6,8 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/document/document.h"
-#include "slack/incident/model/channel_key.h"
 #include "slack/incident/settings/settings.h"
+#include "slack/incident/vocabulary/channel_key.h"
 #include "slack/outbound/block_limits.h"
 #include "slack/outbound/web_api.h"
 

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "slack/incident/model/channel_key.h"
 #include "slack/incident/model/field.h"
 #include "slack/incident/settings/settings.h"
+#include "slack/incident/vocabulary/channel_key.h"
 #include "slack/outbound/blocks.h"
 
 namespace slack::incident {

@@ -5,6 +5,7 @@
 
 #include "crdt/base/number_in.h"
 #include "slack/incident/view/phrases.h"
+#include "slack/incident/vocabulary/alert_source.h"
 #include "slack/outbound/markup.h"
 
 namespace slack::incident {
@@ -27,6 +28,7 @@ class DeedWriter {
     if (event.type >= EventType::kDeclared && event.type <= EventType::kReopened) {
       return incident_phrase(event);
     }
+    if (event.type >= EventType::kPageStarted) return page_phrase(event);
     return event.type >= EventType::kAlertFired ? alert_phrase(event) : other_phrase(event);
   }
 
@@ -159,6 +161,27 @@ class DeedWriter {
     }
     const std::size_t chars_max = std::max(kDetailCharsMax, narrator_.note_chars_max);
     return "reported " + name + " as firing: " + shorten(details, chars_max, chars_max);
+  }
+
+  // An alert's own event has its text.
+  std::string page_phrase(const Event& event) const {
+    using enum EventType;
+    const std::string whom = page_target(event.subject);
+    switch (event.type) {
+      case kPageStarted:
+        if (event.after.empty() || is_alert_source(activity_.actor)) return "paged " + whom;
+        return "paged " + whom + ": " + in_quotes(event.after, narrator_.note_chars_max);
+      case kPageStepSkipped:
+        return "skipped a step of the page for " + whom + ", because " + excerpt(event.after, 300);
+      case kPageSent:
+        return "sent " + whom + " a page by " + excerpt(event.after);
+      case kPageFailed:
+        return "could not page " + whom + " by " + excerpt(event.after, 300);
+      case kPageAcknowledged:
+        return event.subject.empty() ? "acknowledged a page" : "acknowledged the page for " + whom;
+      default:
+        return "ended the page for " + whom + ", which nobody has acknowledged";
+    }
   }
 
   std::string other_phrase(const Event& event) {

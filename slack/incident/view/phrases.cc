@@ -56,6 +56,10 @@ std::string mention(std::string_view user) {
   return (user.starts_with('S') ? "<!subteam^" : "<@") + std::string(user) + '>';
 }
 
+std::string page_target(std::string_view target) {
+  return is_user_id(target) ? mention(target) : escape(target);
+}
+
 std::string channel_mention(std::string_view channel) {
   return is_slack_id(channel) ? "<#" + std::string(channel) + '>' : "its channel";
 }

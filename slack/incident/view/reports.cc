@@ -4,6 +4,7 @@
 #include <span>
 
 #include "slack/incident/change/task_commands.h"
+#include "slack/incident/model/pages.h"
 #include "slack/incident/view/moments.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
@@ -13,14 +14,14 @@ namespace {
 
 constexpr std::size_t kPageBytesMax = 6000;  // Leaves room for the incident's own lines.
 
-struct Page {
+struct ReportPage {
   std::span<std::string> lines;
   std::uint32_t number = 1;
   std::uint32_t count = 1;
 };
 
 // Returns the last page if `wanted` is beyond it.
-Page page_of(std::vector<std::string>& lines, std::uint32_t wanted) {
+ReportPage page_of(std::vector<std::string>& lines, std::uint32_t wanted) {
   std::vector<std::size_t> starts{0};
   std::size_t bytes = 0;
   for (std::size_t i = 0; i < lines.size(); ++i) {
@@ -39,7 +40,7 @@ Page page_of(std::vector<std::string>& lines, std::uint32_t wanted) {
 }
 
 // `command` has a `page`.
-void write_pager(MessageBuilder& out, const Page& page, auto command, const char* previous,
+void write_pager(MessageBuilder& out, const ReportPage& page, auto command, const char* previous,
                  const char* next) {
   if (page.count == 1) return;
   std::vector<Offer> offers;
@@ -61,7 +62,7 @@ void write_task_page(MessageBuilder& out, const std::vector<const Task*>& tasks,
     std::string& entry = entries.emplace_back(task_line(*task, settings));
     for (const std::string& line : conflict_lines(*task, settings)) entry.append("\n").append(line);
   }
-  const Page page = page_of(entries, list.page);
+  const ReportPage page = page_of(entries, list.page);
   for (std::string& entry : page.lines) out.line(std::move(entry));
   write_pager(out, page, list, "Previous page", "Next page");
 }
@@ -162,6 +163,9 @@ void write_overview(MessageBuilder& out, Draft& draft, std::string_view command_
                              : counts_headline(counts, incident.resolved()));
   write_task_page(out, select_tasks(draft, all, {}), {}, settings);
   std::vector<Offer> offers{offer_command("Add a task", "add")};
+  if (incident.open() && std::ranges::any_of(read_pages(draft.document()), &Page::waiting)) {
+    offers.insert(offers.begin(), offer_command("Acknowledge the page", "ack"));
+  }
   if (incident.declared) offers.push_back(offer_command("Update the incident", "update"));
   if (!incident.declared && !incident.direct) {
     offers.push_back(offer_command("Declare an incident", "declare"));
@@ -216,7 +220,7 @@ void write_timeline(MessageBuilder& out, Draft& draft, const ShowTimeline& show)
   if (task != nullptr) out.line(task_line(*task, draft.settings()));
   if (lines.empty()) return out.last_line("Nothing has been recorded yet.");
   if (task == nullptr) out.line("*Timeline*");
-  const Page page = page_of(lines, show.page);
+  const ReportPage page = page_of(lines, show.page);
   for (auto line = page.lines.rbegin(); line != page.lines.rend(); ++line)
     out.line(std::move(*line));
   write_pager(out, page, show, "Newer", "Older");

@@ -10,6 +10,7 @@ struct Severity {
   std::string name;   // Stored, and typed after `sev`: 1 to 16 of a-z and 0-9.
   std::string label;  // Shown to users, and accepted in place of the name. Plain text.
   std::string description{};
+  std::string page{};  // The policy that setting it pages, if any.
 
   bool operator==(const Severity&) const = default;
 };

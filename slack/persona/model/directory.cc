@@ -48,4 +48,12 @@ std::vector<Account> Directory::refill_candidates(std::size_t count) const {
   return accounts;
 }
 
+std::vector<Account> Directory::accounts_of(std::string_view user) const {
+  std::vector<Account> found;
+  for (const auto& [account, entry] : users_) {
+    if (account.user == user) found.push_back(account);
+  }
+  return found;
+}
+
 }  // namespace slack::persona

@@ -30,6 +30,7 @@ class Directory {
   void set(const Account& account, const User& user);
 
   [[nodiscard]] Totals totals() const;
+  [[nodiscard]] std::vector<Account> accounts_of(std::string_view user) const;
   [[nodiscard]] std::size_t size(const std::string& installation, Queue queue) const;
   // Returns up to `count` of the oldest dead letters of each installation whose request queue is
   // empty.

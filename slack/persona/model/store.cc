@@ -1,6 +1,8 @@
 #include "slack/persona/model/store.h"
 
 #include "crdt/repository/keyspace.h"
+#include "slack/oncall/roster.h"
+#include "slack/persona/input/emoji.h"
 #include "slack/persona/model/picture_document.h"
 #include "slack/text/sha256.h"
 
@@ -14,7 +16,12 @@ crdt::Result<User> PersonaStore::user(const Account& account) {
   // A copy, so that a scan of all users does not displace incidents from the cache.
   const auto document = context_.copy_of(account.key(kUserKeyPrefix));
   if (!document) return document.error();
-  return read_user(*document);
+  User found = read_user(*document);
+  if (found.mode != Mode::kActive) return found;
+  if (const auto emoji = parse_emoji(oncall::shift_persona(context_, account.user))) {
+    found.shift_emoji = *emoji;
+  }
+  return found;
 }
 
 crdt::Result<User> PersonaStore::index(const Account& account) {

@@ -89,7 +89,8 @@ bool may_clear(std::string_view error) {
 
 Halves User::persona_for(const std::string& emoji) const {
   if (mode != Mode::kActive) return {};
-  for (const std::string& key : {emoji, without_skin_tone(emoji), std::string(kDefaultPair)}) {
+  for (const std::string& key :
+       {emoji, without_skin_tone(emoji), shift_emoji, std::string(kDefaultPair)}) {
     const auto found = pairs.find(key);
     if (found != pairs.end()) return {found->second.name, found->second.picture.hash};
   }

@@ -99,6 +99,7 @@ struct User {
   std::map<std::string, Refusal> refusals;
   std::map<std::string, std::string> told;    // By topic: the cause of the last direct message.
   std::map<std::string, std::string> claims;  // By claim id: a picture's hash.
+  std::string shift_emoji;  // Of a schedule for which the user is on call. Not in the document.
 
   // Returns what the pairs prescribe for a status emoji. An empty half stands for the user's own.
   [[nodiscard]] Halves persona_for(const std::string& emoji) const;

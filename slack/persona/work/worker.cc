@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/oncall/roster.h"
 #include "slack/persona/model/picture_document.h"
 
 namespace slack::persona {
@@ -13,6 +14,9 @@ void Worker::changed(std::string_view key) {
     bench_.agenda.wake(*account, queued ? kStatusLane : kOwnerLane);
   } else if (const auto holder = Account::from_key(kTokenKeyPrefix, key)) {
     if (*holder != holder->bot()) bench_.agenda.wake(*holder);
+  } else if (key.starts_with(oncall::kPersonDocuments)) {
+    const std::string_view user = key.substr(oncall::kPersonDocuments.size());
+    for (const Account& one : bench_.store.directory().accounts_of(user)) bench_.agenda.wake(one);
   } else if (key.starts_with(kPictureKeyPrefix)) {
     bench_.context.update(std::string(key), bench_.context.slack_time(), delete_if_unclaimed);
   }

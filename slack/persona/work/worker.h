@@ -17,7 +17,7 @@ class Worker {
  public:
   Worker(FeatureContext& context, PersonaStore& store) : bench_{context, store} {}
 
-  // `key` names a user, a token or a picture.
+  // `key` names a user, a token, a picture or a user's on-call state.
   void changed(std::string_view key);
   [[nodiscard]] std::optional<crdt::Instant> tick();
   [[nodiscard]] Backlog backlog() const;

@@ -1,4 +1,4 @@
-// Debian's Alertmanager on loopback, with Muster as its only receiver.
+// Debian's Alertmanager on loopback, with one receiver.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -7,15 +7,17 @@ import { Child } from "./child.mjs";
 export class Alertmanager extends Child {
   #url;
 
-  static async start(url, token) {
+  // `urls` is one webhook's, or a list of them.
+  static async start(urls, token, clusterFlags = ["--cluster.listen-address="]) {
     const manager = new Alertmanager();
-    const webhook = { url, http_config: { authorization: { credentials: token } } };
+    const http_config = { authorization: { credentials: token } };
+    const webhook_configs = [urls].flat().map((url) => ({ url, http_config }));
     const file = join(manager.folder, "alertmanager.yml");
     writeFileSync(
       file,
       JSON.stringify({
         route: { receiver: "muster", group_by: ["alertname"], group_wait: "0s" },
-        receivers: [{ name: "muster", webhook_configs: [webhook] }],
+        receivers: [{ name: "muster", webhook_configs }],
       }),
     );
     manager.spawn("prometheus-alertmanager", [
@@ -23,7 +25,7 @@ export class Alertmanager extends Child {
       `--storage.path=${manager.folder}`,
       "--web.listen-address=127.0.0.1:0",
       "--web.external-url=http://alertmanager.example.com",
-      "--cluster.listen-address=",
+      ...clusterFlags,
     ]);
     const [, address] = await manager.printed(/Listening on.*(127\.0\.0\.1:[1-9]\d*)\s/);
     manager.#url = `http://${address}`;

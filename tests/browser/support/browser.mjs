@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { Demo } from "./demo.mjs";
 import { PATIENCE_MS } from "./waiting.mjs";
 
-const require = createRequire(join(process.env.MUSTER_PACKAGES, "package.json"));
+export const require = createRequire(join(process.env.MUSTER_PACKAGES, "package.json"));
 
 // Unlike 127.0.0.1, a named host is not a secure context, just like a peer without TLS.
 const HOST = "muster.test";
@@ -112,11 +112,11 @@ class Tab {
 export class World {
   tabs = [];
 
-  static async start() {
+  static async start(settings) {
     const world = new World();
     const { chromium } = require("playwright-core");
     [world.demo, world.browser] = await Promise.all([
-      Demo.start(),
+      Demo.start(settings),
       chromium.launch({ executablePath: process.env.CHROMIUM, args: FLAGS }),
     ]);
     return world;

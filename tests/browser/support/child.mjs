@@ -13,14 +13,15 @@ export class Child {
   #running = true;
 
   spawn(program, args) {
+    if (!this.#process) process.on("exit", () => this.#process.kill());
     this.#process = spawn(program, args);
+    this.#running = true;
     for (const stream of [this.#process.stdout, this.#process.stderr]) {
       stream.setEncoding("utf8").on("data", (text) => (this.output += text));
     }
     this.#process.stdin.on("error", () => {}); // printed() reports that the program has ended.
     this.#closed = new Promise((resolve) => this.#process.on("close", resolve));
     this.#closed.then(() => (this.#running = false));
-    process.on("exit", () => this.#process.kill());
   }
 
   send(text) {
@@ -36,9 +37,18 @@ export class Child {
     });
   }
 
-  async stop() {
-    this.#process.kill("SIGINT");
+  get pid() {
+    return this.#process.pid;
+  }
+
+  // The folder stays, so that the program can be started again.
+  async kill(signal = "SIGKILL") {
+    this.#process.kill(signal);
     await this.#closed;
+  }
+
+  async stop() {
+    await this.kill("SIGINT");
     rmSync(this.folder, { recursive: true, force: true });
   }
 }

@@ -1,20 +1,24 @@
 // Three real peers and a fake Slack, run by `muster demo`.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { Child } from "./child.mjs";
 
-const muster = async (...args) => (await promisify(execFile)(process.env.MUSTER, args)).stdout;
+export const muster = async (...args) =>
+  (await promisify(execFile)(process.env.MUSTER, args)).stdout;
 
 export class Demo extends Child {
   #ports = [];
   #slackUrls = [];
 
-  static async start() {
+  // `settings` are merged into each peer's configuration.
+  static async start(settings = {}) {
     const demo = new Demo();
-    demo.spawn(process.env.MUSTER, ["demo", "--dir", demo.folder]);
+    const file = join(demo.folder, "settings.json");
+    writeFileSync(file, JSON.stringify(settings));
+    demo.spawn(process.env.MUSTER, ["demo", "--dir", demo.folder, "--settings", file]);
     for (const peer of [1, 2, 3]) {
       const line = new RegExp(`peer ${peer} .* slack (\\S+) +admin \\S+:(\\d+)\\s`);
       [, demo.#slackUrls[peer], demo.#ports[peer]] = await demo.printed(line);

@@ -33,7 +33,8 @@ std::string call_minio(node::WebRequest request) {
 
 std::string Minio::install() {
   constexpr int kUnavailable = 77;
-  Process script({source_dir() + "/tests/cluster/s3/install_minio.sh", minio_home()});
+  Process script({source_dir() + "/tests/support/conda_install.sh", minio_home(),
+                  "minio-server=2025.01.20.14.49.07"});
   const int code = script.finish(std::chrono::minutes(10));
   if (code == kUnavailable) return script.output();
   if (code != 0) throw std::runtime_error("cannot install MinIO: " + script.output());

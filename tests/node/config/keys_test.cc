@@ -40,7 +40,7 @@ TEST_F(ConfigKeys, TheTableListsExactlyTheKeysThatTheLoaderReads) {
   std::multiset<std::string> read;
   for (const auto& [key, value] : running.values) read.insert(key);
   for (const auto& [key, value] : running.values) {
-    if (const auto dot = key.find('.'); dot != std::string::npos) read.erase(key.substr(0, dot));
+    if (const auto dot = key.rfind('.'); dot != std::string::npos) read.erase(key.substr(0, dot));
   }
   std::multiset<std::string> listed;
   for (const node::ConfigKey& key : node::config_keys()) listed.insert(key.name);
@@ -54,6 +54,7 @@ TEST_F(ConfigKeys, TheManualListsExactlyTheKeysThatReload) {
   const std::string table = page.substr(begin, page.find("\n\n", begin) - begin);
   for (const node::ConfigKey& key : node::config_keys()) {
     std::string name = key.name.starts_with("metrics.") ? "metrics.NAME" : key.name;
+    if (name.starts_with("paging.")) name = "paging";
     if (name.ends_with("_env")) name.replace(name.size() - 3, 3, "file");
     EXPECT_EQ(table.find('`' + name + '`') != std::string::npos, key.adopt != nullptr) << name;
   }
@@ -61,7 +62,7 @@ TEST_F(ConfigKeys, TheManualListsExactlyTheKeysThatReload) {
 
 TEST_F(ConfigKeys, TheManualListsExactlyTheKeysOfTheTable) {
   std::set<std::string> listed;
-  for (const char* heading : {"## Keys", "### OAuth", "### S3"}) {
+  for (const char* heading : {"## Keys", "### OAuth", "### S3", "### Paging"}) {
     listed.merge(tests::names_in_manual("docs/reference/configuration.md", heading));
   }
   std::set<std::string> keys;

@@ -12,6 +12,9 @@
 #include <future>
 #include <optional>
 
+#include "node/net/aws_signature.h"
+#include "slack/text/calendar.h"
+#include "slack/text/sha256.h"
 #include "tests/node/net/dropping_server.h"
 #include "tests/node/net/tls_server.h"
 #include "tests/support/process.h"
@@ -204,7 +207,7 @@ TEST_F(WebClientTest, RefusesTlsBefore12) {
 TEST_F(WebClientTest, SignsOnlyTheHeadersThatItSends) {
   EXPECT_THAT(
       text({.url = url_of(echo),
-            .aws_sigv4 = "aws:amz:eu-west-1:s3",
+            .aws = node::AwsScope{"eu-west-1", "s3"},
             .user = "KEY",
             .password = "secret"}),
       AllOf(HasSubstr("AWS4-HMAC-SHA256 Credential=KEY/"), HasSubstr("/eu-west-1/s3/"),
@@ -212,11 +215,16 @@ TEST_F(WebClientTest, SignsOnlyTheHeadersThatItSends) {
             Not(HasSubstr("secret"))));
 }
 
-TEST_F(WebClientTest, DoesNotSignAPathThatWouldBeRewritten) {
-  for (const char* path : {"/bucket/../other/key", "/bucket/./key", "/bucket/a/..?uploads="}) {
-    EXPECT_THAT(text({.url = url_of(echo) + path, .aws_sigv4 = "aws:amz:eu-west-1:s3"}),
-                HasSubstr("the path of a signed request cannot contain"));
-  }
+// The example "GET Bucket (List Objects)" of S3's API reference, with its query out of order.
+TEST(AwsSignature, AgreesWithTheReference) {
+  const WebRequest request{.url = "https://examplebucket.s3.amazonaws.com/?prefix=J&max-keys=2",
+                           .headers = {{"x-amz-content-sha256", slack::sha256_hex("")}},
+                           .aws = node::AwsScope{"us-east-1", "s3"},
+                           .user = "AKIAIOSFODNN7EXAMPLE",
+                           .password = "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"};
+  EXPECT_THAT(
+      node::aws_signature_headers(request, *slack::parse_rfc3339("2013-05-24")).back().second,
+      testing::EndsWith("34b48302e7b5fa45bde8084f4b7868a86f0a534bc59db6670ed5711ef69dc6f7"));
 }
 
 TEST_F(WebClientTest, ConnectsOnlyToApprovedAddresses) {

@@ -1,4 +1,4 @@
-#include "slack/webhooks/signature.h"
+#include "slack/work/webhook_signature.h"
 
 #include <gtest/gtest.h>
 #include <openssl/evp.h>
@@ -21,11 +21,11 @@ TEST(WebhookSecret, DecodesWhatOpenSslEncodesWithinTheSpecifiedSizes) {
     const std::string text(buffer.begin(), buffer.begin() + length);
     const std::string unpadded = text.substr(0, text.find('='));
     for (const std::string& form : {"whsec_" + text, text, "whsec_" + unpadded}) {
-      const auto secret = decode_secret(form);
+      const auto secret = work::decode_secret(form);
       ASSERT_EQ(secret.has_value(), size >= 24 && size <= 64) << form;
       EXPECT_TRUE(!secret || *secret == bytes) << form;
     }
-    EXPECT_FALSE(decode_secret("whsec_!" + text));
+    EXPECT_FALSE(work::decode_secret("whsec_!" + text));
   }
 }
 

@@ -185,18 +185,6 @@ TEST(Outbox, SendsAnIdOnceThatWasRecordedUnderTwoTimes) {
   EXPECT_TRUE(ring.ledger().has_receipt(ring.receipt(1, kSentAt + 1s)));
 }
 
-TEST(Outbox, KeepsTheReceiversIdForAMessage) {
-  Ring ring;
-  ring.replies[0].external_id = "SM7";
-  ring.add(1);
-  ring.run(1s);
-  ring.replies[0].external_id = "";
-  ring.add(2);
-  ring.run(1s);
-  EXPECT_THAT(ring.ledger().external_ids(ring.receipt(1)), ElementsAre("SM7"));
-  EXPECT_THAT(ring.ledger().external_ids(ring.receipt(2)), IsEmpty());
-}
-
 TEST(Outbox, ReadsTheStatusAndTheReceiptsOfRelease020) {
   Ring ring;
   ring.context.records[timeline_key("box/a", kSentAt, {1, 1})] = "w";

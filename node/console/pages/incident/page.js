@@ -21,6 +21,7 @@ import { conflictsView } from "./conflicts.js";
 import { detailsView } from "./details.js";
 import { historyBar, historyButton } from "./history.js";
 import { channelLabel, phaseLabel, severityBadge } from "./labels.js";
+import { pagesView } from "./pages.js";
 import { IncidentStore } from "./store.js";
 import { TaskList } from "./tasks.js";
 import { Timeline } from "./timeline.js";
@@ -138,6 +139,7 @@ export class IncidentPage {
   #body(incident) {
     const update = incident.latest_update;
     return [
+      pagesView(this.#store, incident),
       !this.#store.at && channelNotice(incident),
       conflictsView(this.#store, incident),
       h(

@@ -16,7 +16,9 @@ const ENTRIES_PER_STEP = 50;
 /** @type {[RegExp, IconName, Tone][]} The first pattern that matches an event's type applies. */
 const MARKS = [
   [/resolved/, "check", "success"],
-  [/^alert/, "bell", "danger"],
+  [/^alert|^page.(failed|unanswered)/, "bell", "danger"],
+  [/^page.acknowledged/, "check", "success"],
+  [/^page/, "bell", "info"],
   [/declared|reopened/, "flag", "danger"],
   [/^update|phase/, "message", "accent"],
   [/^note|^message/, "note", "info"],

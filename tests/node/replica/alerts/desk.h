@@ -35,6 +35,8 @@ struct SeenIncident {
 
 class Desk : public api::ApiTeam {
  public:
+  using ApiTeam::ApiTeam;
+
   // An alert named HighErrorRate that begins now.
   [[nodiscard]] json alert(const std::string& instance, json labels = json::object()) const;
   [[nodiscard]] json ended(json alert) const;

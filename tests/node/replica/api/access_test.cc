@@ -65,6 +65,24 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /api/v1/alerts/grafana", "ao"},
     {"PUT /api/v1/alerts/grafana", "ao"},
     {"POST /api/v1/alert-rules/test", "o"},
+    {"GET /paging/ack", "-rsao"},
+    {"POST /paging/ack", "-rsao"},
+    {"GET /paging/calendar.ics", "-rsao"},
+    {"POST /paging/twilio/sms", "-rsao"},
+    {"POST /paging/twilio/call", "-rsao"},
+    {"POST /paging/twilio/status", "-rsao"},
+    {"GET /api/v1/schedules", "rso"},
+    {"GET /api/v1/schedules/{}", "rso"},
+    {"GET /api/v1/schedules/{}/on-call", "rso"},
+    {"POST /api/v1/schedules/{}/overrides", "so"},
+    {"DELETE /api/v1/schedules/{}/overrides/{}", "so"},
+    {"GET /api/v1/policies", "rso"},
+    {"GET /api/v1/on-call/warnings", "rso"},
+    {"GET /api/v1/people/{}/contacts", "so"},
+    {"PUT /api/v1/people/{}/contacts", "so"},
+    {"POST /api/v1/people/{}/test-page", "so"},
+    {"POST /api/v1/people/{}/calendar", "so"},
+    {"DELETE /api/v1/people/{}/calendar", "so"},
     {"GET /api/v1/changes", "rso"},
     {"GET /api/v1/people", "rso"},
     {"GET /api/v1/settings", "rso"},
@@ -86,7 +104,7 @@ const std::map<std::string, std::string> kRouteRoles = {
 // Returns the method and an ApiTeam path for a route, with an incident's id in its place.
 std::pair<std::string, std::string> sample_of(std::string route, const std::string& incident) {
   if (const auto at = route.find("{}/{}"); at != std::string::npos) route.replace(at, 5, incident);
-  if (route.ends_with("{}")) route.replace(route.size() - 2, 2, "1");
+  while (route.find("{}") != std::string::npos) route.replace(route.find("{}"), 2, "1");
   if (route.ends_with('/') && !route.ends_with(" /")) route += "x";
   if (route.ends_with('*')) route.pop_back();
   const std::string path = route.substr(route.find(' ') + 1);

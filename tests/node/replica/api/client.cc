@@ -8,7 +8,7 @@
 
 namespace tests::api {
 
-ApiTeam::ApiTeam() {
+ApiTeam::ApiTeam(const std::function<void(slack::AppSettings&)>& configure) : Team({}, configure) {
   for (const auto& [id, name] : {std::pair{"U1", "Ann"}, {"U2", "Bob"}, {"U3", "Cy"}}) {
     slack.users().add({.id = id, .name = name, .real_name = name});
   }

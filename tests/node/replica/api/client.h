@@ -27,7 +27,7 @@ struct Answer {
 // Every exchange is appended to the file MUSTER_API_LOG, if that is set, for openapi.sh.
 class ApiTeam : public incident::Team {
  public:
-  ApiTeam();
+  explicit ApiTeam(const std::function<void(slack::AppSettings&)>& configure = {});
 
   [[nodiscard]] node::HttpRequest request(const std::string& method, const std::string& path,
                                           const json& body, const Via& via);

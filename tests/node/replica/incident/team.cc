@@ -5,7 +5,8 @@
 
 namespace tests::incident {
 
-Team::Team(slack::fake::SlackSetup setup) : World({}, std::move(setup)) {
+Team::Team(slack::fake::SlackSetup setup, const std::function<void(slack::AppSettings&)>& configure)
+    : World(configure, std::move(setup)) {
   slack.users().add({"U1", "Ann"});
   slack.users().add({"U2", "Bob"});
   slack.users().add({"U3", "Cy"});

@@ -22,7 +22,8 @@ using testing::Not;
 // accepts is appended to the file MUSTER_PAYLOADS, if that is set, for payload_types.sh.
 class Team : public app::World {
  public:
-  explicit Team(slack::fake::SlackSetup setup = {});
+  explicit Team(slack::fake::SlackSetup setup = {},
+                const std::function<void(slack::AppSettings&)>& configure = {});
   Team(const Team&) = delete;
   Team& operator=(const Team&) = delete;
   ~Team();

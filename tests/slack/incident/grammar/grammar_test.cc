@@ -68,7 +68,7 @@ TEST(Grammar, AddsAnythingAfterAdd) {
 }
 
 TEST(Grammar, KeepsUsersWhoArePartOfTheSentence) {
-  expect_tasks({"page me", "page <@U1>", "sync with <@U1> and me", "<@U1|ann> fixes <#C1|db>",
+  expect_tasks({"call me", "call <@U1>", "sync with <@U1> and me", "<@U1|ann> fixes <#C1|db>",
                 "@ann is looking at it", "fix dns (ask @ann)", "use @ann's script", "fix dns -@bob",
                 "mail ann@example.com", "ping @here"});
   expect_command({"escalate to @ann @me !red"}, Add{"escalate to @ann", {"me"}, "red"});

@@ -1,0 +1,210 @@
+// The signed-in user's contacts, test page and calendar address.
+
+import { asApiError, request, write } from "../../api/client.js";
+import { resourceAt } from "../../api/resource.js";
+import { ask } from "../../ui/dialog.js";
+import { h } from "../../ui/dom.js";
+import { icon } from "../../ui/icons.js";
+import { toast } from "../../ui/toasts.js";
+import {
+  badge,
+  button,
+  card,
+  field,
+  formError,
+  iconButton,
+  loaded,
+  select,
+} from "../../ui/widgets.js";
+
+/** @import { Resource } from "../../api/resource.js" */
+/** @import { Contact, Contacts } from "../../api/types.js" */
+/** @typedef {{channel: string, address: string, after: string}} Row */
+
+const PATH = "/people/me";
+const TEST_TIMEOUT_MS = 30_000;
+
+/** @type {Record<string, string[]>} A channel's name, that of its address, and an example. */
+const CHANNELS = {
+  ntfy: ["ntfy", "Topic", "A name that nobody can guess"],
+  pushover: ["Pushover", "User key", ""],
+  sms: ["Text message", "Phone number", "+15005550001"],
+  voice: ["Phone call", "Phone number", "+15005550001"],
+  email: ["E-mail", "Address", "ann@example.com"],
+  webhook: ["Webhook", "Label", "Optional"],
+  slack: ["Slack", "", ""],
+};
+
+/**
+ * @param {Contact} contact
+ * @returns {Row}
+ */
+function rowOf(contact) {
+  const channel = Object.keys(CHANNELS).find((name) => name in contact) ?? "slack";
+  const address = contact[channel];
+  return { channel, address: typeof address === "string" ? address : "", after: `${contact.after}` };
+}
+
+/** @param {Row} row */
+const contactOf = ({ channel, address, after }) => ({
+  [channel]: channel === "slack" || (channel === "webhook" && !address) ? true : address,
+  after: after.trim() || "0s",
+});
+
+/**
+ * Turns "contacts[1].sms: expected ..." into "Contact 2: expected ...".
+ * @param {string} message
+ */
+const inPlainWords = (message) =>
+  message.replace(/^contacts\[(\d+)\]\S*:/i, (_, index) => `Contact ${Number(index) + 1}:`);
+
+export class ContactsCard {
+  /** @type {Resource<Contacts>} */
+  #stored;
+  /** @type {Row[] | null} Null until the user edits the list. */
+  #edited = null;
+  /** @type {Contact[]} Of the last test page, each with its `error`. */
+  #results = [];
+  #error = "";
+  #busy = false;
+  #calendarUrl = "";
+
+  /** @param {AbortSignal} signal */
+  constructor(signal) {
+    this.#stored = resourceAt(signal, `${PATH}/contacts`);
+    void this.#stored.load();
+  }
+
+  view() {
+    return card(
+      "Your contacts",
+      null,
+      loaded(this.#stored, (stored) => this.#form(stored)),
+    );
+  }
+
+  /** @param {() => Promise<unknown>} work */
+  async #run(work) {
+    if (this.#busy) return;
+    this.#busy = true;
+    this.#error = "";
+    await work().catch((error) => (this.#error = inPlainWords(asApiError(error).message)));
+    this.#busy = false;
+  }
+
+  async #save() {
+    if (!this.#edited) return;
+    const contacts = this.#edited.map(contactOf);
+    this.#stored.data = await write("PUT", `${PATH}/contacts`, { contacts });
+    this.#edited = null;
+    toast("Your contacts are saved.");
+  }
+
+  async #test() {
+    await this.#save();
+    this.#results = [];
+    const options = { timeoutMs: TEST_TIMEOUT_MS };
+    this.#results = (await request("POST", `${PATH}/test-page`, options)).results;
+  }
+
+  async #revokeCalendar() {
+    const text = "Calendars that use it will stop updating.";
+    if (!(await ask({ title: "Revoke this address?", text, yes: "Revoke" }))) return;
+    await write("DELETE", `${PATH}/calendar`);
+    this.#calendarUrl = "";
+  }
+
+  /**
+   * @param {Row[]} rows
+   * @param {number} index
+   * @param {string[]} available
+   */
+  #rowView(rows, index, available) {
+    const row = rows[index];
+    const [, label, placeholder] = CHANNELS[row.channel];
+    /** @param {Partial<Row>} change */
+    const edit = (change) =>
+      (this.#edited = rows.map((each) => (each === row ? { ...row, ...change } : each)));
+    /** @param {"address" | "after"} key */
+    const bound = (key) => ({
+      value: row[key],
+      autocapitalize: "off",
+      oninput: (/** @type {{target: HTMLInputElement}} */ { target }) =>
+        edit({ [key]: target.value }),
+    });
+    const choices = Object.entries(CHANNELS)
+      .filter(([name]) => available.includes(name) || name === row.channel)
+      .map(([name, [title]]) => [name, available.includes(name) ? title : `${title} (not set up)`]);
+    return h(
+      "li.contact",
+      field(
+        "Channel",
+        select(choices, row.channel, (channel) => edit({ channel })),
+      ),
+      label ? field(label, h("input.input", { ...bound("address"), placeholder })) : h("p.field"),
+      field("After", h("input.input", { ...bound("after"), placeholder: "5m" })),
+      iconButton("trash", `Remove contact ${index + 1}`, {
+        onclick: () => (this.#edited = rows.filter((each) => each !== row)),
+      }),
+    );
+  }
+
+  /** @param {Contacts} stored */
+  #form({ contacts, channels }) {
+    const rows = this.#edited ?? contacts.map(rowOf);
+    const channel = Object.keys(CHANNELS).find((name) => channels.includes(name)) ?? "slack";
+    const add = () => (this.#edited = [...rows, { channel, address: "", after: "0s" }]);
+    /** @param {Event} event */
+    const onsubmit = (event) => {
+      event.preventDefault();
+      return this.#run(() => this.#save());
+    };
+    return h(
+      "form.card-body.stack",
+      { onsubmit },
+      h("p.muted.small", "Only you and operators see these. You also get a message in Slack."),
+      h(
+        "ul.stack",
+        rows.map((_, index) => this.#rowView(rows, index, channels)),
+      ),
+      formError(this.#error),
+      h(
+        "div.row",
+        button([icon("plus"), "Add a contact"], { onclick: add }),
+        button("Send a test page", {
+          "aria-disabled": this.#busy,
+          onclick: () => this.#run(() => this.#test()),
+        }),
+        this.#edited && button("Save", { type: "submit", class: "primary" }),
+      ),
+      h("ul.stack.tight", { "aria-live": "polite" }, this.#results.map(resultView)),
+      this.#calendarView(),
+    );
+  }
+
+  #calendarView() {
+    const show = async () => (this.#calendarUrl = (await write("POST", `${PATH}/calendar`)).url);
+    if (!this.#calendarUrl) {
+      return h("div", button("Add my shifts to a calendar", { onclick: () => this.#run(show) }));
+    }
+    return h(
+      "div.stack.tight",
+      field(
+        "Subscribe to this address, and keep it private",
+        h("input.input", { readonly: true, value: this.#calendarUrl }),
+      ),
+      h("div", button("Revoke", { onclick: () => this.#run(() => this.#revokeCalendar()) })),
+    );
+  }
+}
+
+/** @param {Contact} result */
+function resultView(result) {
+  const { channel, address } = rowOf(result);
+  return h(
+    "li.row",
+    result.error ? badge("danger", "Failed") : badge("success", "Sent"),
+    h("span.prose", `${CHANNELS[channel][0]} ${address}`),
+    result.error && h("span.problem", result.error),
+  );
+}

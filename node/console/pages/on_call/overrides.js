@@ -1,0 +1,113 @@
+// A schedule's overrides, and the form that adds one.
+
+import { asApiError, write } from "../../api/client.js";
+import { session } from "../../api/session.js";
+import { openForm } from "../../ui/dialog.js";
+import { h } from "../../ui/dom.js";
+import { draftOf } from "../../ui/draft.js";
+import { dateTime } from "../../ui/format.js";
+import { icon } from "../../ui/icons.js";
+import { pickPerson } from "../../ui/picker.js";
+import { toast } from "../../ui/toasts.js";
+import { button, card, field, iconButton, person } from "../../ui/widgets.js";
+import { nameIn } from "./calendar.js";
+
+/** @import { Override, Person, Schedule } from "../../api/types.js" */
+
+const DEFAULT_LENGTH_MS = 8 * 3_600_000;
+
+/** @param {Date} time */
+const localInputText = (time) =>
+  new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+
+/**
+ * @param {Schedule} schedule
+ * @param {() => Promise<unknown>} reload
+ */
+function openOverrideForm({ name, people, names, on_call }, reload) {
+  const nearby = people.map((id) => ({ id, name: nameIn(names, id) }));
+  const user = session.current?.user;
+  /** @type {Person | null} */
+  let who = user && !user.id.startsWith("@") ? user : (nearby[0] ?? null);
+  let start = localInputText(new Date());
+  const end = draftOf(`override ${name}`);
+  end.text = localInputText(new Date(on_call.until ?? Date.now() + DEFAULT_LENGTH_MS));
+  /** @param {Event} event */
+  const onclick = (event) =>
+    pickPerson(event, {
+      label: "Person",
+      chosen: who ? [who] : [],
+      nearby,
+      none: "Nobody",
+      choose: (chosen) => (who = chosen),
+    });
+  /** @param {{target: HTMLInputElement}} event */
+  const oninput = (event) => (start = event.target.value);
+  const time = { type: "datetime-local", required: true };
+  const fields = () => [
+    h(
+      "div.field",
+      h("span", "Person"),
+      button([h("span.grow", who ? person(who) : "Nobody"), icon("down")], {
+        class: "chooser",
+        "aria-label": `Person: ${who?.name ?? "Nobody"}`,
+        "aria-haspopup": "dialog",
+        onclick,
+      }),
+    ),
+    field("From", h("input.input", { ...time, value: start, oninput })),
+    field("Until", h("input.input", { ...time, ...end.input })),
+  ];
+  /** @param {string} until */
+  const send = async (until) => {
+    await write("POST", `/schedules/${name}/overrides`, {
+      person: who?.id ?? null,
+      start: new Date(start).toISOString(),
+      end: new Date(until).toISOString(),
+    });
+    await reload();
+  };
+  openForm({ title: `Override ${name}`, action: "Add override", draft: end, fields, send });
+}
+
+/**
+ * @param {Schedule} schedule
+ * @param {Override} override
+ * @param {() => Promise<unknown>} reload
+ */
+function overrideView(schedule, { id, person: who, start, end, replaces }, reload) {
+  const name = nameIn(schedule.names, who);
+  const onclick = () =>
+    write("DELETE", `/schedules/${schedule.name}/overrides/${id}`).then(reload, (error) =>
+      toast(asApiError(error).message, { failed: true }),
+    );
+  return h(
+    "li.row",
+    h(
+      "div.grow",
+      h("strong", h("bdi", name)),
+      replaces && ` in place of ${nameIn(schedule.names, replaces)}`,
+      h("p.muted.small", `${dateTime(start)} to ${dateTime(end)}`),
+    ),
+    id && schedule.may_override && iconButton("trash", `End the override by ${name}`, { onclick }),
+  );
+}
+
+/**
+ * @param {Schedule} schedule
+ * @param {() => Promise<unknown>} reload
+ */
+export function overridesView(schedule, reload) {
+  const current = schedule.overrides.filter(({ end }) => Date.parse(end) > Date.now());
+  const onclick = () => openOverrideForm(schedule, reload);
+  return card(
+    "Overrides",
+    schedule.may_override && button([icon("plus"), "Take or give a shift"], { onclick }),
+    current.length > 0
+      ? h(
+          "ul.items",
+          current.map((each) => overrideView(schedule, each, reload)),
+        )
+      : h("p.card-body.muted", "None. The rotation decides who is on call."),
+  );
+}

@@ -1,0 +1,137 @@
+// Who is on call, how pages escalate, and how they reach the signed-in user.
+
+import { request } from "../../api/client.js";
+import { Resource, resourceAt } from "../../api/resource.js";
+import { session } from "../../api/session.js";
+import { replaceAddress } from "../../router.js";
+import { h } from "../../ui/dom.js";
+import { dateTime, plural } from "../../ui/format.js";
+import { banner, card, empty, iconButton, loaded, pageHead, select } from "../../ui/widgets.js";
+import { DAYS_SHOWN, calendarView, dayStart, nameIn } from "./calendar.js";
+import { ContactsCard } from "./contacts.js";
+import { overridesView } from "./overrides.js";
+
+/** @import { Names, OnCallWarning, Policy, Schedule } from "../../api/types.js" */
+
+const POLL_MS = 5000;
+const SETUP_POLL_MS = 60_000; // These requests read every schedule and policy.
+
+/** @param {OnCallWarning} warning */
+const warningView = ({ message, remedy, urgent }) =>
+  banner(urgent ? "danger" : "warning", "alert", "", `${message}. ${remedy}.`);
+
+/**
+ * @param {Policy} policy
+ * @param {Names} names
+ */
+function policyView({ name, steps, repeat, ack_timeout }, names) {
+  const stepViews = steps.map(({ people, schedules, wait }) => {
+    const targets = [
+      ...schedules.map((schedule) => `whoever is on call for ${schedule}`),
+      ...people.map((id) => nameIn(names, id)),
+    ];
+    return h("li", `Page ${targets.join(" and ")}, then wait ${wait}`);
+  });
+  return h(
+    "li.stack.tight",
+    { key: name },
+    h("h3", name),
+    h("ol.policy-steps", stepViews),
+    repeat > 0 && h("p.muted.small", `Repeats ${plural(repeat, "time")}.`),
+    ack_timeout &&
+      h("p.muted.small", `Pages again ${ack_timeout} after an acknowledgement, if still open.`),
+  );
+}
+
+/** @param {{policies: Policy[], names: Names}} data */
+function policiesView({ policies, names }) {
+  if (policies.length === 0) return h("p.card-body.muted", "There is no escalation policy yet.");
+  return h(
+    "ul.items",
+    policies.map((policy) => policyView(policy, names)),
+  );
+}
+
+/** @param {Schedule} schedule */
+function dutyView({ on_call: { person, until }, names }) {
+  return h(
+    "p.card-body",
+    h("strong", h("bdi", nameIn(names, person))),
+    until ? ` is on call until ${dateTime(until)}.` : " is on call.",
+    h("span.muted", ` Times are in ${Intl.DateTimeFormat().resolvedOptions().timeZone}.`),
+  );
+}
+
+/**
+ * @param {AbortSignal} signal
+ * @param {import("../../router.js").Route} route
+ * @returns {import("../../router.js").Page}
+ */
+export function onCallPage(signal, route) {
+  let chosen = route.query.get("schedule") ?? "";
+  let firstDay = 0;
+  /** @type {Resource<{schedules: {name: string}[]}>} */
+  const list = resourceAt(signal, "/schedules");
+  /** @type {Resource<{policies: Policy[], names: Names}>} */
+  const policies = resourceAt(signal, "/policies");
+  /** @type {Resource<{warnings: OnCallWarning[]}>} */
+  const warnings = resourceAt(signal, "/on-call/warnings");
+  /** @type {Resource<Schedule | null>} */
+  const schedule = new Resource(signal, async () => {
+    const names = (list.data ?? (await list.load()))?.schedules.map(({ name }) => name) ?? [];
+    if (names.length === 0) return null;
+    if (!names.includes(chosen)) chosen = names[0];
+    const from = dayStart(firstDay).toISOString();
+    const to = dayStart(firstDay + DAYS_SHOWN).toISOString();
+    return request("GET", `/schedules/${chosen}`, { query: { from, to }, signal });
+  });
+  for (const resource of [list, policies, warnings]) resource.poll(SETUP_POLL_MS);
+  schedule.poll(POLL_MS);
+  const isPerson = session.canWrite && !session.current?.user.id.startsWith("@");
+  const contacts = isPerson ? new ContactsCard(signal) : null;
+
+  /** @param {string} name */
+  function choose(name) {
+    chosen = name;
+    replaceAddress("/on-call", { schedule: name });
+    return schedule.load();
+  }
+
+  /** @param {number} days */
+  function move(days) {
+    firstDay += days;
+    return schedule.load();
+  }
+
+  /** @param {{schedules: {name: string}[]}} data */
+  function scheduleView({ schedules }) {
+    if (schedules.length === 0) {
+      const text = ["An operator adds one with ", h("code", "muster apply"), "."];
+      return h("div.card", empty("bell", "There is no schedule yet", text));
+    }
+    const options = schedules.map(({ name }) => [name, name]);
+    return card(
+      "Schedule",
+      [
+        select(options, chosen, choose, { "aria-label": "Schedule" }),
+        iconButton("left", "Earlier", { onclick: () => move(-DAYS_SHOWN) }),
+        iconButton("right", "Later", { onclick: () => move(DAYS_SHOWN) }),
+      ],
+      loaded(schedule, (data) => data && [dutyView(data), calendarView(data, firstDay)]),
+    );
+  }
+
+  const reload = () => Promise.all([schedule.load(), warnings.load()]);
+  const view = () => [
+    pageHead("On-call", "Who is paged, when, and how."),
+    warnings.data?.warnings.map(warningView),
+    loaded(list, scheduleView),
+    h(
+      "div.card-grid",
+      contacts?.view(),
+      schedule.data && overridesView(schedule.data, reload),
+      card("Escalation policies", null, loaded(policies, policiesView)),
+    ),
+  ];
+  return { title: "On-call", view };
+}

@@ -1,0 +1,32 @@
+#include "node/demo/prompt/on_call.h"
+
+#include <nlohmann/json.hpp>
+
+#include "node/demo/prompt/people.h"
+#include "node/os/clock.h"
+#include "slack/json/json_reader.h"
+#include "slack/text/calendar.h"
+
+namespace node::cli {
+
+crdt::Result<void> set_up_on_call(AdminClient& admin) {
+  const auto existing = admin.ask("GET", "/api/v1/schedules");
+  if (!existing) return existing.error();
+  if (!slack::child(*existing, "schedules").empty()) return {};
+  nlohmann::json file = nlohmann::json::parse(R"({
+    "schedules": {"primary": {"layers": [{"period": {"days": 3}}]}},
+    "policies": {"checkout": {"steps": [{"notify": [{"schedule": "primary"}], "wait": "2m"},
+                                        {"notify": [{"person": "U0BOB"}], "wait": "5m"}]}},
+    "alerts": {"rules": [{"match": {"severity": "critical"}, "page": "checkout"}]}})");
+  nlohmann::json& layer = file["schedules"]["primary"]["layers"][0];
+  const auto today = std::chrono::floor<std::chrono::days>(read_clock().wall.time_since_epoch());
+  layer["start"] = slack::date_text(std::chrono::sys_days(today));
+  for (const std::string_view name : kDemoUsers) {
+    layer["participants"].push_back(user_id_of(name));
+    file["people"][user_id_of(name)]["contacts"].push_back({{"ntfy", name}});
+  }
+  if (const auto applied = admin.ask("POST", "/apply", file); !applied) return applied.error();
+  return {};
+}
+
+}  // namespace node::cli

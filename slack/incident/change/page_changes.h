@@ -1,0 +1,24 @@
+// Starts and acknowledges pages. The paging feature runs their steps.
+#pragma once
+
+#include <string>
+
+#include "slack/incident/change/draft.h"
+#include "slack/incident/grammar/command.h"
+#include "slack/incident/model/pages.h"
+
+namespace slack::incident {
+
+// Returns the id of the new page. It derives from the draft's request and the target.
+std::string start_page(Draft& draft, const std::string& target, const std::string& text);
+// Starts a page unless one for this target is escalating.
+void ensure_paging(Draft& draft, const std::string& target);
+
+void run_page_command(Draft& draft, const StartPage& command);
+
+// Does nothing if the actor has already acknowledged it.
+void acknowledge_page(Draft& draft, const Page& page);
+// Acknowledges every page that is waiting.
+void acknowledge_pages(Draft& draft);
+
+}  // namespace slack::incident

@@ -1,0 +1,56 @@
+// The ways to reach a person. Addresses are private: keep them out of events, logs and errors.
+#pragma once
+
+#include <array>
+#include <chrono>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/base/instant.h"
+#include "crdt/base/result.h"
+#include "slack/feature/settings.h"
+#include "slack/json/value_reader.h"
+
+namespace slack::oncall {
+
+enum class Channel { kSlack, kNtfy, kPushover, kEmail, kSms, kVoice, kWebhook };
+
+inline constexpr std::array kChannels{Channel::kSlack,  Channel::kNtfy, Channel::kPushover,
+                                      Channel::kEmail,  Channel::kSms,  Channel::kVoice,
+                                      Channel::kWebhook};
+
+// The channel's key in a contact, such as "sms".
+[[nodiscard]] std::string name_of(Channel channel);
+// Returns nullptr for Slack.
+[[nodiscard]] const PagingSettings::Provider* provider_of(const PagingSettings& settings,
+                                                          Channel channel);
+// The document of the channel's outbox.
+[[nodiscard]] std::string outbox_key(Channel channel);
+inline constexpr std::string_view kOutboxKeyPrefix = "paging/outbox/";
+
+struct Contact {
+  Channel channel = Channel::kSlack;
+  std::string address{};          // Empty for Slack. Optional for a webhook.
+  std::chrono::seconds after{0};  // From the start of the step.
+
+  bool operator==(const Contact&) const = default;
+};
+
+// An entry of `people`.
+struct Pageable {
+  std::vector<Contact> contacts{};
+  std::optional<crdt::WallTime> deactivated{};
+};
+
+// An error starts with the JSON path of the invalid value.
+[[nodiscard]] crdt::Result<Pageable> parse_pageable(std::string_view json);
+[[nodiscard]] nlohmann::json to_json(const std::vector<Contact>& contacts);
+
+// Both return the address in its usual form, or report an error to `value`.
+[[nodiscard]] std::string read_phone_number(const ValueReader& value);
+[[nodiscard]] std::string read_mail_address(const ValueReader& value);
+
+}  // namespace slack::oncall

@@ -1,0 +1,54 @@
+#include "slack/oncall/policy.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/json/json_reader.h"
+#include "slack/oncall/values.h"
+
+namespace slack::oncall {
+namespace {
+
+constexpr std::size_t kPolicyStepsMax = 10;
+constexpr std::size_t kStepTargetsMax = 20;
+constexpr std::int64_t kPolicyRepeatsMax = 20;
+
+PolicyStep read_policy_step(const ValueReader& item) {
+  item.expect_keys({"notify", "wait"});
+  PolicyStep step;
+  for (const ValueReader& target : item["notify"].items(1, kStepTargetsMax)) {
+    target.expect_keys({"person", "schedule"});
+    if (target["person"].present() == target["schedule"].present()) {
+      target.fail(R"(expected either "person" or "schedule")");
+    } else if (target["person"].present()) {
+      step.people.push_back(read_person(target["person"]));
+    } else {
+      step.schedules.push_back(read_name(target["schedule"]));
+    }
+  }
+  if (item["wait"].present()) step.wait = read_delay(item["wait"], std::chrono::seconds(1));
+  return step;
+}
+
+}  // namespace
+
+crdt::Result<Policy> parse_policy(std::string_view json) {
+  const auto parsed = parse_json(json);
+  if (!parsed) return crdt::Error("$: expected JSON");
+  std::optional<crdt::Error> error;
+  const ValueReader root(*parsed, error);
+  root.expect_keys({"ack_timeout", "repeat", "steps"});
+  Policy policy;
+  for (const ValueReader& item : root["steps"].items(1, kPolicyStepsMax)) {
+    policy.steps.push_back(read_policy_step(item));
+  }
+  if (root["repeat"].present()) {
+    policy.repeat = static_cast<std::size_t>(root["repeat"].integer(0, kPolicyRepeatsMax));
+  }
+  if (root["ack_timeout"].present()) {
+    policy.ack_timeout = read_delay(root["ack_timeout"], std::chrono::seconds(1));
+  }
+  if (error) return *error;
+  return policy;
+}
+
+}  // namespace slack::oncall

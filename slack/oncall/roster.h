@@ -1,0 +1,105 @@
+// Reads and changes the stored schedules, policies and contacts.
+//
+// Operators own the shared keys below. What users change is stored apart from them, so that
+// applying the same file again does not undo it:
+//
+//   paging/person/<user>    contacts    JSON, like an entry of `people`
+//                           left        a time, if Slack has deactivated the user
+//                           shift/<s>   the persona of the schedule, while the user is on call
+//   paging/schedule/<name>  o/<id>      an Override
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "slack/feature/context.h"
+#include "slack/oncall/contact.h"
+#include "slack/oncall/policy.h"
+#include "slack/oncall/shifts.h"
+
+namespace slack::oncall {
+
+// Families of shared keys.
+inline constexpr std::string_view kPeopleKeys = "incident/people/";
+inline constexpr std::string_view kScheduleKeys = "incident/schedules/";
+inline constexpr std::string_view kPolicyKeys = "incident/policies/";
+
+inline constexpr std::string_view kPersonDocuments = "paging/person/";
+inline constexpr std::string_view kScheduleDocuments = "paging/schedule/";
+
+[[nodiscard]] inline std::string person_key(std::string_view user) {
+  return std::string(kPersonDocuments).append(user);
+}
+
+[[nodiscard]] inline std::string schedule_key(std::string_view name) {
+  return std::string(kScheduleDocuments).append(name);
+}
+
+// Its functions leave document pointers valid.
+[[nodiscard]] PeerView view_of(FeatureContext& context);
+
+// An invalid value counts as absent.
+class Roster {
+ public:
+  explicit Roster(FeatureContext& context) : peer_(view_of(context)) {}
+  // Reads the values that an apply would leave. REQUIRES preview.peer.
+  explicit Roster(const ApplyPreview& preview) : peer_(*preview.peer), preview_(&preview) {}
+
+  [[nodiscard]] const PeerView& peer() const { return peer_; }
+  // Whether a document was corrupt, so that something may wrongly have seemed absent.
+  [[nodiscard]] bool incomplete() const { return incomplete_; }
+
+  // Returns the names within a family of keys, in order.
+  [[nodiscard]] std::vector<std::string> names(std::string_view family);
+
+  // Includes the stored overrides, and the people who are deactivated.
+  [[nodiscard]] std::optional<Schedule> schedule(const std::string& name);
+  // Returns "" for nobody.
+  [[nodiscard]] std::string on_call(const std::string& schedule, crdt::WallTime time);
+
+  [[nodiscard]] std::optional<Policy> policy(const std::string& name);
+  // `target` is a user, a policy or a schedule. Users and schedules get a policy of one step.
+  [[nodiscard]] std::optional<Policy> policy_for(const std::string& target);
+
+  // The user's own list or the operator's, whichever was changed last.
+  [[nodiscard]] Pageable person(const std::string& user);
+  // The contacts to page: with a Slack DM unless one is listed, and none after a deactivation.
+  [[nodiscard]] std::vector<Contact> contacts(const std::string& user);
+
+  // Whether an operator has listed the user in `people` or in a layer of the schedule.
+  [[nodiscard]] bool may_override(const std::string& user, const Schedule& schedule);
+  // Whether the user may see schedules and page. If any workspace can install the app, that is
+  // only those in `people`.
+  [[nodiscard]] bool admits(const std::string& user);
+
+ private:
+  [[nodiscard]] crdt::Document read(const std::string& key);
+  [[nodiscard]] std::string value(std::string_view family, const std::string& name);
+
+  PeerView peer_;
+  const ApplyPreview* preview_ = nullptr;
+  bool incomplete_ = false;
+};
+
+// Returns the emoji, as the operator wrote it, of a schedule for which the user is on call, or "".
+[[nodiscard]] std::string shift_persona(FeatureContext& context, const std::string& user);
+// An empty `emoji` ends it. Writes nothing if the value is there.
+void store_shift_persona(FeatureContext& context, const std::string& user,
+                         const std::string& schedule, const std::string& emoji);
+
+// These return false, or an error for the user, if the change could not be stored.
+
+// Records what Slack said at `time` about a user, if that is news.
+[[nodiscard]] bool store_deactivation(FeatureContext& context, const std::string& user,
+                                      bool deactivated, crdt::WallTime time);
+[[nodiscard]] bool store_contacts(FeatureContext& context, const std::string& user,
+                                  const std::vector<Contact>& contacts);
+// The override wins over all that this peer has. Repeating its id changes nothing.
+[[nodiscard]] crdt::Result<void> add_override(FeatureContext& context, const std::string& schedule,
+                                              Override added);
+[[nodiscard]] bool remove_override(FeatureContext& context, const std::string& schedule,
+                                   const std::string& id);
+
+}  // namespace slack::oncall

@@ -1,0 +1,25 @@
+// Readers of the values that schedules, policies and contacts have in common.
+#pragma once
+
+#include <chrono>
+#include <string>
+
+#include "crdt/base/instant.h"
+#include "slack/json/value_reader.h"
+
+namespace slack::oncall {
+
+// Times must be earlier, which bounds the turns that a rotation has had.
+inline constexpr crdt::WallTime kLatestTime{std::chrono::seconds(4'102'444'800)};  // 2100.
+
+[[nodiscard]] std::string read_person(const ValueReader& value);
+// Reads the name of a schedule or a policy.
+[[nodiscard]] std::string read_name(const ValueReader& value);
+// Reads an RFC 3339 time.
+[[nodiscard]] crdt::WallTime read_instant(const ValueReader& value);
+// Reads a text such as "90s" or "1h30m", of at most a day.
+[[nodiscard]] std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds min);
+// The inverse of read_delay().
+[[nodiscard]] std::string delay_text(std::chrono::seconds delay);
+
+}  // namespace slack::oncall

@@ -1,0 +1,176 @@
+#include "slack/paging/feature.h"
+
+#include <utility>
+
+#include "crdt/base/deadline.h"
+#include "slack/paging/front/answers.h"
+#include "slack/paging/front/calendar_feed.h"
+#include "slack/paging/front/contact_api.h"
+#include "slack/paging/front/schedule_api.h"
+#include "slack/paging/hooks.h"
+#include "slack/paging/work/handoffs.h"
+#include "slack/paging/work/tickets.h"
+#include "slack/paging/work/transmit.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::string_view kPeopleConfigPrefix = "config/incident/people/";
+constexpr std::string_view kScheduleConfigPrefix = "config/incident/schedules/";
+constexpr std::string_view kPagingReceiptPrefix = "tpaging/outbox/";
+constexpr std::string_view kTestPagePath = "/api/v1/people/{}/test-page";
+// How long a peer that has just started waits to hear what it has missed.
+constexpr std::chrono::seconds kCatchUpWait{3};
+constexpr std::size_t kTwilioBodyBytesMax = 32 << 10;  // A text of 1,600 characters, encoded.
+
+struct OnCallRoute {
+  Route route;
+  RouteResponse (*serve)(const OnCallRequest&) = nullptr;  // Null if the route answers later.
+};
+
+constexpr OnCallRoute kOnCallRoutes[] = {
+    {{"GET", "/api/v1/schedules", Access::kViewer, "List the schedules"}, get_schedules},
+    {{"GET", "/api/v1/schedules/{}", Access::kViewer, "Read the shifts; ?from=TIME&to=TIME"},
+     get_schedule},
+    {{"GET", "/api/v1/schedules/{}/on-call", Access::kViewer, "Who is on call; ?at=TIME"},
+     get_on_call},
+    {{"POST", "/api/v1/schedules/{}/overrides", Access::kResponder, "Add an override"},
+     post_override},
+    {{"DELETE", "/api/v1/schedules/{}/overrides/{}", Access::kResponder, "End an override"},
+     delete_override},
+    {{"GET", "/api/v1/policies", Access::kViewer, "List the escalation policies"}, get_policies},
+    {{"GET", kOnCallWarningsPath, Access::kViewer, "What could keep a page from arriving"},
+     get_warnings},
+    {{"GET", "/api/v1/people/{}/contacts", Access::kResponder, "Read contacts"}, get_contacts},
+    {{"PUT", "/api/v1/people/{}/contacts", Access::kResponder, "Replace contacts"}, put_contacts},
+    {{"POST", kTestPagePath, Access::kResponder, "Send a test page"}},
+    {{"POST", "/api/v1/people/{}/calendar", Access::kResponder, "Get a calendar address"},
+     serve_calendar_address},
+    {{"DELETE", "/api/v1/people/{}/calendar", Access::kResponder, "Revoke a calendar address"},
+     serve_calendar_address},
+};
+
+// With Socket Mode, only the admin listener may be reachable, so both listeners serve these.
+std::vector<Route> routes_without_sign_in() {
+  std::vector<Route> routes;
+  for (const Access access : {Access::kPublic, Access::kOpen}) {
+    routes.insert(
+        routes.end(),
+        {{"GET", kAcknowledgePath, access, "Show a page; ?t=TOKEN"},
+         {"POST", kAcknowledgePath, access, "Acknowledge a page; ?t=TOKEN"},
+         {"GET", kCalendarFeedPath, access, "Shifts as iCalendar; ?t=TOKEN"},
+         {"POST", kTextReplyPath, access, "Receive a text from Twilio", kTwilioBodyBytesMax},
+         {"POST", kKeyPressPath, access, "Receive a key press from Twilio"},
+         {"POST", kDeliveryReportPath, access, "Receive a delivery report from Twilio"}});
+  }
+  return routes;
+}
+
+struct PagingParts {
+  explicit PagingParts(FeatureContext& context)
+      : store(context),
+        dispatcher(store),
+        escalator(store, dispatcher),
+        handoffs(context, dispatcher.outboxes()),
+        test_pages(dispatcher.outboxes()) {}
+
+  PageStore store;
+  Dispatcher dispatcher;
+  Escalator escalator;
+  Handoffs handoffs;
+  TestPages test_pages;
+};
+
+class PagingFeature final : public Feature {
+ public:
+  [[nodiscard]] Manifest manifest() const override {
+    Manifest manifest{
+        .name = "paging",
+        .action_prefixes = {kAcknowledgeAction},
+        .routes = routes_without_sign_in(),
+        .key_prefixes = {kChannelKeyPrefix, kPeopleConfigPrefix, kScheduleConfigPrefix,
+                         kScheduleDocuments, kPersonDocuments, kPagingReceiptPrefix},
+        .initial_rows = 10'000,  // As for boards.
+        .bot_scopes = {"chat:write"},
+        .counters = {kPageMessagesSent, kPageAttemptsFailed},
+        .hooks = paging_hooks()};
+    for (const OnCallRoute& one : kOnCallRoutes) manifest.routes.push_back(one.route);
+    return manifest;
+  }
+
+  void start(FeatureContext& context) override { parts_ = std::make_unique<PagingParts>(context); }
+
+  void serve(const RouteRequest& request, const Respond& respond) override {
+    const std::string_view path = request.route.path;
+    if (path == kAcknowledgePath) return respond(serve_link(parts_->store, request));
+    if (path.starts_with("/paging/twilio/")) {
+      return respond(serve_twilio(parts_->store, parts_->escalator, request));
+    }
+    Roster roster(parts_->store.context());
+    const OnCallRequest call{parts_->store.context(), request, roster};
+    if (path == kCalendarFeedPath) return respond(get_calendar_feed(call));
+    if (request.caller.guest || !roster.admits(request.caller.actor())) {
+      return respond(error_response(403, "on-call is only for members of the team"));
+    }
+    for (const OnCallRoute& one : kOnCallRoutes) {
+      if (one.route.method != request.route.method || one.route.path != path) continue;
+      if (one.serve != nullptr) return respond(one.serve(call));
+    }
+    parts_->test_pages.serve(call, respond);
+  }
+
+  [[nodiscard]] std::string document_key(const Request& request) const override {
+    const auto* press = std::get_if<ButtonPress>(&request);
+    return press == nullptr ? "" : person_key(press->command.user_id);
+  }
+
+  [[nodiscard]] Outcome handle(FeatureContext&, const Request& request,
+                               const std::string&) override {
+    return handle_button(parts_->store, std::get<ButtonPress>(request));
+  }
+
+  bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
+    if (key.starts_with(kChannelKeyPrefix)) {
+      if (const auto id = ChannelId::from_key(key)) parts_->escalator.changed(*id, row);
+    } else if (key.starts_with(kPagingReceiptPrefix)) {
+      parts_->dispatcher.outboxes().receipt_stored(key);
+    } else {
+      needs_key_ = true;
+      if (key.starts_with(kScheduleConfigPrefix) || key.starts_with(kScheduleDocuments)) {
+        parts_->handoffs.changed(std::string(key.substr(key.rfind('/') + 1)));
+      }
+    }
+    return true;
+  }
+
+  [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
+    return parts_->escalator.oldest_row();
+  }
+
+  std::optional<crdt::Instant> tick(FeatureContext& context) override {
+    const crdt::Instant now = context.now().steady;
+    if (!works_from_) works_from_ = now + kCatchUpWait;
+    if (now < *works_from_) {
+      if (!context.owner_rank(kPagingOwnerKey).working) {
+        return oldest_pending_row() ? now + work::kPollEvery / 5 : *works_from_;
+      }
+      works_from_ = now;
+    }
+    if (std::exchange(needs_key_, false)) ensure_ticket_key(context);
+    std::optional<crdt::Instant> deadline = parts_->escalator.tick();
+    keep_earliest(deadline, parts_->handoffs.tick());
+    keep_earliest(deadline, parts_->dispatcher.outboxes().tick());
+    return deadline;
+  }
+
+ private:
+  std::unique_ptr<PagingParts> parts_;
+  std::optional<crdt::Instant> works_from_;
+  bool needs_key_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<Feature> make_feature() { return std::make_unique<PagingFeature>(); }
+
+}  // namespace slack::paging

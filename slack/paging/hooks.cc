@@ -1,0 +1,87 @@
+#include "slack/paging/hooks.h"
+
+#include <nlohmann/json.hpp>
+
+#include "slack/feature/shared_config.h"
+#include "slack/inbound/slash_command.h"
+#include "slack/json/json_reader.h"
+#include "slack/oncall/review.h"
+#include "slack/paging/config.h"
+#include "slack/paging/front/schedule_api.h"
+#include "slack/text/typed_text.h"
+#include "slack/work/outbox.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::size_t kOnCallEntriesMax = 10'000;  // In each section.
+
+crdt::Result<void> validate_pageable(std::string_view name, std::string_view json) {
+  if (!is_user_id(name))
+    return crdt::Error("$: the name must be a Slack user id, such as U012AB3CD");
+  return json == "null" ? crdt::Result<void>() : error_of(parse_pageable(json));
+}
+
+template <auto kParse>
+crdt::Result<void> validate_named(std::string_view name, std::string_view json) {
+  if (!is_setting_name(name)) return crdt::Error("$: " + std::string(kSettingNameRule));
+  return json == "null" ? crdt::Result<void>() : error_of(kParse(json));
+}
+
+// Only a running peer knows the zones.
+crdt::Result<void> admit_schedules(const ApplyPreview& preview) {
+  for (const auto& [key, text] : preview.values) {
+    if (!key.starts_with(kScheduleKeys)) continue;
+    const std::string name = key.substr(kScheduleKeys.size());
+    if (member(child(preview.file, "schedules"), name) == nullptr) continue;
+    const auto schedule = parse_schedule(text);
+    if (!schedule || Zone(schedule->zone, preview.peer->utc_offset).known()) continue;
+    return crdt::Error("$.schedules." + name + ".zone: this peer does not know the time zone " +
+                       quote_typed(schedule->zone) + "; expected a name such as Europe/Berlin");
+  }
+  return {};
+}
+
+void review_on_call(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  const bool concerned = std::ranges::any_of(
+      std::array{"people", "schedules", "policies"},
+      [&](const char* section) { return member(preview.file, section) != nullptr; });
+  if (preview.peer == nullptr || !concerned) return;
+  Roster roster(preview);
+  for (const Finding& finding : review(roster)) warnings.push_back(finding.what);
+}
+
+Findings check_on_call(const nlohmann::json& response) {
+  Findings findings;
+  for (const nlohmann::json& one : child(response, "warnings")) {
+    findings.push_back({string_at(one, "code"), string_at(one, "message"), string_at(one, "remedy"),
+                        true_at(one, "urgent")});
+  }
+  return findings;
+}
+
+}  // namespace
+
+Hooks paging_hooks() {
+  return {.shared_keys = {{.key = kPeopleKeys,
+                           .validate = validate_pageable,
+                           .section = "people",
+                           .count_max = kOnCallEntriesMax,
+                           .is_private = true},
+                          {.key = kScheduleKeys,
+                           .validate = validate_named<parse_schedule>,
+                           .section = "schedules",
+                           .count_max = kOnCallEntriesMax,
+                           .admit = admit_schedules},
+                          {.key = kPolicyKeys,
+                           .validate = validate_named<parse_policy>,
+                           .section = "policies",
+                           .count_max = kOnCallEntriesMax,
+                           .review = review_on_call}},
+          .config_sections = {config_section()},
+          .health_checks = {{kOnCallWarningsPath, check_on_call}},
+          // One more channel's worth is for test pages and Pushover's receipts.
+          .requests_max = kChannels.size() * work::kRequestsInFlightMax};
+}
+
+}  // namespace slack::paging

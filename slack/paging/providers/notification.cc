@@ -1,0 +1,26 @@
+#include "slack/paging/providers/notification.h"
+
+#include "slack/text/form.h"
+#include "slack/text/utf8.h"
+
+namespace slack::paging {
+
+std::string cut_to_bytes(std::string_view text, std::size_t bytes_max) {
+  constexpr std::string_view kMark = "...";  // An ellipsis would halve the size of an SMS.
+  std::string valid = to_valid_utf8(text);
+  if (valid.size() <= bytes_max) return valid;
+  std::size_t size = bytes_max - kMark.size();
+  while (size > 0 && (static_cast<unsigned char>(valid[size]) & 0xc0) == 0x80) --size;
+  return valid.erase(size).append(kMark);
+}
+
+HttpCall form_call(std::string url,
+                   const std::vector<std::pair<std::string_view, std::string>>& fields) {
+  HttpCall call{.url = std::move(url), .content_type = "application/x-www-form-urlencoded"};
+  for (const auto& [name, value] : fields) {
+    if (!value.empty()) call.body.append(call.body.empty() ? "" : "&") += form_encode(name, value);
+  }
+  return call;
+}
+
+}  // namespace slack::paging

@@ -1,0 +1,58 @@
+#include "slack/paging/work/outboxes.h"
+
+#include <utility>
+
+#include "crdt/base/deadline.h"
+#include "slack/feature/timeline_key.h"
+#include "slack/paging/work/page_store.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr work::OutboxPolicy kPagingOutboxPolicy{.give_up_after = kMessageLifetime,
+                                                 .retry_max = std::chrono::seconds(30),
+                                                 .probe_max = std::chrono::seconds(5),
+                                                 .takeover_after = std::chrono::seconds(1)};
+
+}  // namespace
+
+work::Answer answer_of(const SendResult& result) {
+  if (result.error.empty()) return {};
+  return {work::Answer::Kind::kUnreachable, result.error};
+}
+
+void Outboxes::add(Channel channel, const std::string& lane, crdt::WallTime time,
+                   const crdt::RequestId& id, std::unique_ptr<work::Message> message) {
+  const work::Destination destination{outbox_key(channel), std::string(kPagingOwnerKey),
+                                      "paging by " + name_of(channel), [](work::OutboxEvent) {}};
+  work::Outbox& outbox =
+      outboxes_.try_emplace(channel, context_, destination, kPagingOutboxPolicy).first->second;
+  outbox.add({std::move(message), outbox.ledger().receipt_key(time, id), lane});
+}
+
+void Outboxes::receipt_stored(std::string_view key) {
+  for (auto& [channel, outbox] : outboxes_) {
+    if (timeline_document(key) == outbox_key(channel)) outbox.receipt_stored(key);
+  }
+}
+
+void Outboxes::record_test(Channel channel, const SendResult& result) {
+  if (result.permanent) return;  // The address is wrong, and the provider is not.
+  work::Ledger ledger(context_, outbox_key(channel));
+  work::DestinationStatus status = ledger.status();
+  (result.error.empty() ? status.succeeded_at : status.failed_at) = context_.now().wall;
+  status.error = result.error;
+  ledger.write(std::move(status));
+}
+
+std::optional<crdt::Instant> Outboxes::tick() {
+  if (!outboxes_.empty() && settings_ != context_.settings().paging) {
+    settings_ = context_.settings().paging;
+    for (auto& [channel, outbox] : outboxes_) outbox.configure({}, {});
+  }
+  std::optional<crdt::Instant> deadline;
+  for (auto& [channel, outbox] : outboxes_) keep_earliest(deadline, outbox.tick());
+  return deadline;
+}
+
+}  // namespace slack::paging

@@ -1,0 +1,108 @@
+#include "slack/paging/work/steps.h"
+
+#include <algorithm>
+#include <set>
+
+#include "crdt/document/path.h"
+#include "slack/feature/packed.h"
+#include "slack/incident/change/page_changes.h"
+#include "slack/incident/model/audience.h"
+#include "slack/incident/view/phrases.h"
+
+namespace slack::paging {
+namespace {
+
+// Returns when the last of the step's routes counts as failed, if all have failed.
+std::optional<crdt::WallTime> all_routes_failed_at(const Page& page, Roster& roster) {
+  const std::size_t steps = page.steps.size();
+  std::optional<crdt::WallTime> latest;
+  for (const std::string& user : split_names(page.steps.back().people)) {
+    for (const Contact& contact : roster.contacts(user)) {
+      const std::string route = Recipient{user, contact}.route();
+      const auto failed = page.failed.find(route);
+      if (failed == page.failed.end() || failed->second.steps < steps) return std::nullopt;
+      const auto sent = page.sent.find(route);
+      if (sent != page.sent.end() && sent->second.steps >= steps && !failed->second.final) {
+        return std::nullopt;
+      }
+      latest = std::max(latest.value_or(failed->second.at), failed->second.at);
+    }
+  }
+  return latest;
+}
+
+std::set<std::string> people_to_notify(const PolicyStep& step, Roster& roster,
+                                       crdt::WallTime time) {
+  std::set<std::string> people(step.people.begin(), step.people.end());
+  for (const std::string& schedule : step.schedules) people.insert(roster.on_call(schedule, time));
+  std::erase_if(people, [&](const std::string& user) {
+    return user.empty() || roster.contacts(user).empty();
+  });
+  return people;
+}
+
+// The last step of a round in which nobody could be notified waits, so that a repetition can find
+// someone.
+bool ends_empty_round(const Page& page, const Policy& policy) {
+  const std::size_t earlier = page.steps.size() % policy.steps.size();
+  return earlier + 1 == policy.steps.size() && page.steps.size() + 1 < policy.total_steps() &&
+         std::all_of(page.steps.end() - static_cast<std::ptrdiff_t>(earlier), page.steps.end(),
+                     [](const PageStep& step) { return step.people.empty(); });
+}
+
+void record_for_page(Draft& draft, const Page& page, EventType type, std::string text = {}) {
+  draft.record(
+      {.type = type, .subject = page.start.target, .after = std::move(text), .page = page.id});
+}
+
+}  // namespace
+
+std::vector<Recipient> recipients_of(const Page& page, Roster& roster) {
+  std::vector<Recipient> recipients;
+  for (const std::string& user : page.people()) {
+    for (Contact& contact : roster.contacts(user)) recipients.push_back({user, std::move(contact)});
+  }
+  return recipients;
+}
+
+crdt::WallTime next_step_due(const Page& page, const Policy& policy, Roster& roster) {
+  if (page.steps.empty()) return page.start.at;
+  const crdt::WallTime due = page.steps.back().ends_at();
+  if (page.failed.empty() || page.steps.size() >= policy.steps.size()) return due;
+  return std::min(due, all_routes_failed_at(page, roster).value_or(due));
+}
+
+void begin_next_step(Draft& draft, const Page& page, const Policy& policy, Roster& roster,
+                     crdt::WallTime time) {
+  const std::size_t number = page.steps.size();
+  if (number >= policy.total_steps()) {
+    if (policy.steps.empty()) {
+      record_for_page(draft, page, EventType::kPageStepSkipped, "there is no such policy");
+    }
+    draft.edit().write(page_path(page.id, "exhausted"), "");
+    return record_for_page(draft, page, EventType::kPageUnanswered);
+  }
+  const PolicyStep& step = policy.steps[number % policy.steps.size()];
+  const std::set<std::string> people = people_to_notify(step, roster, time);
+  if (roster.incomplete() && people.empty()) return;
+  const bool waits = !people.empty() || ends_empty_round(page, policy);
+  const auto wait = static_cast<std::uint32_t>(waits ? step.wait.count() : 0);
+  draft.edit().write(page_path(page.id, "step", std::to_string(number)),
+                     pack(PageStep{time, wait, join_names(people)}));
+  if (!people.empty()) return;
+  record_for_page(draft, page, EventType::kPageStepSkipped,
+                  step.schedules.empty() ? "everyone in it is deactivated"
+                                         : "nobody is on call for " + listed(step.schedules));
+}
+
+void page_again(Draft& draft, const Page& page) {
+  const std::string id = start_page(draft, page.start.target, page.start.text);
+  for (const std::string_view part : {"alert", "over"}) {
+    crdt::for_each_below(draft.document(), page_path(page.id, part),
+                         [&](auto&, auto, std::string_view name) {
+                           draft.edit().write(page_path(id, part, crdt::unescape_part(name)), "");
+                         });
+  }
+}
+
+}  // namespace slack::paging

@@ -1,0 +1,25 @@
+// Decides when a page's next step is due, and whom it notifies.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "slack/oncall/roster.h"
+#include "slack/paging/work/page_store.h"
+
+namespace slack::paging {
+
+// Returns the contacts of the people whom the page's steps have named.
+[[nodiscard]] std::vector<Recipient> recipients_of(const Page& page, Roster& roster);
+
+// A step ends early if it has reached nobody, unless it is a repetition.
+[[nodiscard]] crdt::WallTime next_step_due(const Page& page, const Policy& policy, Roster& roster);
+
+// Stores the next step as of `time`, or that there is none. `policy` has no steps if it is unknown.
+void begin_next_step(Draft& draft, const Page& page, const Policy& policy, Roster& roster,
+                     crdt::WallTime time);
+
+// Starts a page like one that has been acknowledged.
+void page_again(Draft& draft, const Page& page);
+
+}  // namespace slack::paging

@@ -1,0 +1,90 @@
+#include "slack/paging/work/tickets.h"
+
+#include <openssl/crypto.h>
+
+#include <algorithm>
+
+#include "crdt/base/byte_io.h"
+#include "slack/text/base64.h"
+#include "slack/text/sha256.h"
+
+namespace slack::paging {
+namespace {
+
+// Peers that write a key concurrently leave siblings. All are accepted, and the oldest signs.
+constexpr const char* kTicketKeysKey = "paging/keys";
+constexpr std::string_view kTicketKeyPath = "key";
+constexpr std::size_t kTicketSignatureBytes = 12;
+
+std::vector<std::string> ticket_keys(FeatureContext& context) {
+  const auto document = context.copy_of(kTicketKeysKey);
+  if (!document) return {};
+  const auto stored = document->at(kTicketKeyPath);
+  std::vector<crdt::Leaf> leaves(stored.begin(), stored.end());
+  std::ranges::sort(leaves, {}, &crdt::Leaf::rank);
+  std::vector<std::string> keys;
+  keys.reserve(leaves.size());
+  for (const crdt::Leaf& leaf : leaves) keys.emplace_back(leaf.value);
+  return keys;
+}
+
+std::string ticket_signature(const std::string& key, std::string_view content) {
+  return hmac_sha256(key, content).substr(0, kTicketSignatureBytes);
+}
+
+std::uint64_t ticket_hour(const FeatureContext& context) {
+  return static_cast<std::uint64_t>(
+      std::chrono::floor<std::chrono::hours>(context.cluster_time().time_since_epoch()).count());
+}
+
+}  // namespace
+
+void ensure_ticket_key(FeatureContext& context) {
+  if (!ticket_keys(context).empty()) return;
+  const std::string key = context.draw_secret();
+  context.update(kTicketKeysKey, context.cluster_time(),
+                 [&](crdt::Edit& edit) { edit.write(kTicketKeyPath, key); });
+}
+
+std::string issue_token(FeatureContext& context, const Ticket& ticket) {
+  ensure_ticket_key(context);
+  const std::vector<std::string> keys = ticket_keys(context);
+  if (keys.empty()) return "";
+  crdt::ByteWriter out;
+  out.varint(ticket_hour(context)).short_run(ticket.user);
+  for (const PageRef& ref : ticket.pages) out.short_run(ref.incident.name()).short_run(ref.page);
+  const std::string content = out.take();
+  return to_base64url(ticket_signature(keys.front(), content) + content);
+}
+
+std::optional<Ticket> redeem_token(FeatureContext& context, std::string_view token) {
+  const std::string bytes = from_base64url(token);
+  if (bytes.size() <= kTicketSignatureBytes) return std::nullopt;
+  const std::string_view content = std::string_view(bytes).substr(kTicketSignatureBytes);
+  const bool authentic = std::ranges::any_of(ticket_keys(context), [&](const std::string& key) {
+    return CRYPTO_memcmp(ticket_signature(key, content).data(), bytes.data(),
+                         kTicketSignatureBytes) == 0;
+  });
+  if (!authentic) return std::nullopt;
+  crdt::ByteReader in(content);
+  const auto lifetime = static_cast<std::uint64_t>(std::chrono::hours(kTicketLifetime).count());
+  if (in.varint() + lifetime < ticket_hour(context)) return std::nullopt;
+  Ticket ticket{std::string(in.short_run()), {}};
+  while (in.left() > 0) {
+    const auto incident = ChannelId::from_name(in.short_run());
+    if (!incident) return std::nullopt;
+    ticket.pages.push_back({*incident, std::string(in.short_run())});
+  }
+  return ticket;
+}
+
+std::string reply_code(std::string_view page) {
+  return std::to_string(1'000 + crdt::request_id_of({page}).high % 9'000);
+}
+
+const std::string& public_base_url(const AppSettings& settings) {
+  if (!settings.paging.public_url.empty()) return settings.paging.public_url;
+  return settings.public_url.empty() ? settings.console_url : settings.public_url;
+}
+
+}  // namespace slack::paging

@@ -1,0 +1,133 @@
+#include "slack/paging/work/transmit.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "slack/incident/model/audience.h"
+#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/phrases.h"
+#include "slack/json/json_reader.h"
+#include "slack/outbound/block_kit.h"
+#include "slack/outbound/markup.h"
+#include "slack/paging/work/tickets.h"
+#include "slack/text/typed_text.h"
+#include "slack/users/people.h"
+
+namespace slack::paging {
+namespace {
+
+// In markup.
+struct PageWording {
+  std::string title;
+  std::vector<std::string> lines;
+};
+
+PageWording wording_of(const std::vector<FoundPage>& pages) {
+  if (pages.empty()) return {"Test page", {"Pages will reach you here. Try to acknowledge it."}};
+  const FoundPage& first = pages.front();
+  if (pages.size() > 1) {
+    PageWording bundle{count_of(pages.size(), "page") + ", starting with " + first.title, {}};
+    for (const FoundPage& one : pages) bundle.lines.push_back("• " + one.title);
+    return bundle;
+  }
+  const PageStart start = first.page.value_or(Page()).start;
+  PageWording wording{first.title, {}};
+  if (!start.text.empty()) wording.lines.push_back(start.text);
+  wording.lines.push_back(
+      "Paged by " + mention(start.by) +
+      (is_user_id(start.target) ? "" : " through " + page_target(start.target)) + '.');
+  return wording;
+}
+
+Notification notification_of(FeatureContext& context, const std::string& id,
+                             const Recipient& recipient, const std::vector<FoundPage>& pages) {
+  Notification notification{id, recipient.user, recipient.contact, recipient.route()};
+  Ticket ticket{recipient.user, {}};
+  for (const FoundPage& one : pages) {
+    ticket.pages.push_back({one.incident, one.page ? one.page->id : ""});
+    notification.subjects.push_back({one.incident.name(), ticket.pages.back().page});
+  }
+  notification.token = issue_token(context, ticket);
+  notification.code = reply_code(pages.empty() ? "" : ticket.pages.front().page);
+  notification.base_url = public_base_url(context.settings());
+  if (!pages.empty()) {
+    notification.incident_url =
+        context.settings().console_url + "/ui/#/incidents/" + pages.front().incident.name();
+  }
+  users::NameCache names(context);
+  const NameOf name_of = [&names](std::string_view user) { return names(user); };
+  const PageWording wording = wording_of(pages);
+  notification.title = to_named_text(wording.title, name_of);
+  std::ranges::replace_if(
+      notification.title, [](char c) { return is_control(c); }, ' ');
+  for (const std::string& line : wording.lines) {
+    notification.text.append(notification.text.empty() ? "" : "\n") += to_named_text(line, name_of);
+  }
+  return notification;
+}
+
+MessageText slack_text_of(const Notification& notification, const std::vector<FoundPage>& pages) {
+  const PageWording wording = wording_of(pages);
+  MessageBuilder out;
+  out.line("📟 " + wording.title);
+  for (const std::string& line : wording.lines) out.line(line);
+  const auto channel = pages.size() == 1 ? pages.front().channel : std::nullopt;
+  if (channel) out.last_line("The incident is in " + channel_mention(channel->channel) + '.');
+  const Message message = out.finish();
+  nlohmann::json button = kit::button("Acknowledge", kAcknowledgeAction);
+  button["value"] = notification.token;
+  button["style"] = "primary";
+  nlohmann::json blocks = kit::message_blocks(message.blocks);
+  blocks.push_back(kit::actions(nlohmann::json::array({button})));
+  return {message.fallback, json_text(blocks)};
+}
+
+}  // namespace
+
+bool can_send(const FeatureContext& context, Channel channel) {
+  const PagingSettings::Provider* provider = provider_of(context.settings().paging, channel);
+  return provider == nullptr ? context.calls_slack() : !provider->url.empty();
+}
+
+void transmit(FeatureContext& context, const std::string& id, const Recipient& recipient,
+              const std::vector<FoundPage>& pages, OnSendResult on_result) {
+  Notification notification = notification_of(context, id, recipient, pages);
+  if (recipient.contact.channel == Channel::kSlack) {
+    return context.call_soon(
+        direct_message_target(context, recipient.user,
+                              pages.empty() ? std::nullopt : pages.front().channel),
+        post_arguments(recipient.user, slack_text_of(notification, pages),
+                       "page-" + to_string(context.unique_id())),
+        [on_result = std::move(on_result)](const ApiOutcome& outcome) {
+          on_result(read_slack_result(outcome));
+        });
+  }
+  HttpCall call =
+      notification_call(context.settings().paging, notification, context.cluster_time());
+  context.request(std::move(call), [notification = std::move(notification),
+                                    on_result = std::move(on_result)](const HttpResult& result) {
+    on_result(read_send_result(notification, result));
+  });
+}
+
+CallTarget direct_message_target(FeatureContext& context, const std::string& user,
+                                 const std::optional<ChannelId>& channel) {
+  CallTarget target{std::string(kDefaultWorkspace), kPostMessage, user};
+  const AppSettings& settings = context.settings();
+  if (channel) {
+    target.installation = channel->installation;
+  } else if (const auto known = users::find_person_entries(context, user); !known.empty()) {
+    target.installation = known.begin()->second.installation;
+  } else if (serves_one_workspace(settings) && !settings.workspaces.empty()) {
+    target.installation = *settings.workspaces.begin();
+  }
+  return target;
+}
+
+SendResult read_slack_result(const ApiOutcome& outcome) {
+  if (outcome.verdict == ApiVerdict::kDone) return {};
+  if (outcome.transient()) return {"Slack is not answering"};
+  return {"Slack answered " + outcome.error, outcome.verdict == ApiVerdict::kRefused};
+}
+
+}  // namespace slack::paging

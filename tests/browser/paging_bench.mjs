@@ -1,0 +1,226 @@
+// Measures paging on three real peers, and failover on three Alertmanagers.
+//
+//   tests/browser/run.sh paging_bench build/release/muster [PART...]
+//
+// The parts are calm, kills, failover, alertmanager and idle.
+import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Alertmanager } from "./support/alertmanager.mjs";
+import { linked, startJoinedCluster } from "./support/joined_cluster.mjs";
+import { freeAddress, listen } from "./support/providers.mjs";
+import { until } from "./support/waiting.mjs";
+
+const PAGES = 1000;
+const PAGE_EVERY_MS = 200;
+const TEAMS = 100; // Each has a rule, a policy, and a schedule with one person.
+const TRIALS = 5;
+const IDLE_SECONDS = 60;
+const TICKS_PER_SECOND = 100;
+
+const range = (count) => Array.from({ length: count }, (_, index) => index);
+const report = (what, figure) => console.log(`${what.padEnd(58)} ${figure}`);
+
+function summary(times) {
+  const sorted = [...times].sort((a, b) => a - b);
+  const at = (share) => sorted[Math.ceil(share * sorted.length) - 1].toFixed(0);
+  return `median ${at(0.5)} ms, p99 ${at(0.99)} ms, max ${at(1)} ms (${times.length})`;
+}
+
+// The provider. The first part of a request's path names its sender.
+const arrivals = new Map(); // By alert name: the accepted requests.
+let fault = null;
+let onAccepted = () => {};
+const provider = await listen((request, body, response) => {
+  const sender = request.url.split("/")[1];
+  if (fault?.sender === sender) {
+    if (fault.status) response.writeHead(fault.status).end();
+    return false;
+  }
+  for (const name of new Set(body.match(/Bench\d+x/g))) {
+    arrivals.set(name, [...(arrivals.get(name) ?? []), { sender, at: performance.now() }]);
+  }
+  onAccepted(body);
+  return true;
+});
+const arrival = (name) => until(name, () => arrivals.get(name)?.[0]);
+let alerts = 0;
+const nextName = () => `Bench${++alerts}x`;
+
+async function startMuster(schedules = TEAMS) {
+  const peers = await startJoinedCluster({}, (paging, name) => {
+    paging.ntfy = { url: `${provider.url}/${name}` };
+  });
+  const apply = (file) => peers[0].call("POST", "/apply?wait=all", file);
+  const each = (numbers, entry) => Object.fromEntries(numbers.map(entry));
+  const layer = (n) => ({
+    start: "2026-01-05T09:00",
+    period: { weeks: 1 },
+    participants: [`U${n % TEAMS}`],
+  });
+  for (let first = 0; first < schedules; first += 1000) {
+    const batch = range(Math.min(1000, schedules)).map((n) => first + n);
+    await apply({
+      schedules: each(batch, (n) => [`s${n}`, { zone: "Europe/Berlin", layers: [layer(n)] }]),
+    });
+  }
+  const steps = (n) => [{ notify: [{ schedule: `s${n}` }], wait: "1h" }];
+  await apply({
+    people: each(range(TEAMS), (n) => [`U${n}`, { contacts: [{ ntfy: `topic${n}` }] }]),
+    policies: each(range(TEAMS), (n) => [`p${n}`, { steps: steps(n), repeat: 3 }]),
+    alerts: {
+      rules: range(TEAMS).map((n) => ({ match: { team: `t${n}` }, page: `p${n}` })),
+      storm: { max_incidents: 1000, minutes: 1 },
+    },
+  });
+  await sleep(5000);
+  return peers;
+}
+
+// Tries the peers in turn, as a load balancer would. Returns when the accepted request began.
+async function fire(peers, name, first = 0) {
+  const labels = { alertname: name, team: `t${alerts % TEAMS}` };
+  const body = {
+    groupKey: name,
+    groupLabels: { alertname: name },
+    alerts: [{ status: "firing", labels, startsAt: new Date().toISOString() }],
+  };
+  for (let attempt = first; ; ++attempt) {
+    const at = performance.now();
+    const peer = peers[attempt % peers.length];
+    if (await peer.call("POST", "/api/v1/alerts/alertmanager", body).catch(() => null)) return at;
+    await sleep(10);
+  }
+}
+
+// Each page is acknowledged, as a responder would.
+async function stream(peers) {
+  onAccepted = (body) => {
+    const url = body && JSON.parse(body).actions[0].url;
+    if (url) setTimeout(() => fetch(url, { method: "POST" }).catch(() => {}), 3000);
+  };
+  const started = new Map();
+  for (const n of range(PAGES)) {
+    const name = nextName();
+    const [at] = await Promise.all([fire(peers, name, n), sleep(PAGE_EVERY_MS)]);
+    started.set(name, at);
+  }
+  await sleep(20_000);
+  onAccepted = () => {};
+  const received = [...started].filter(([name]) => arrivals.has(name));
+  const duplicates = received.reduce((sum, [name]) => sum + arrivals.get(name).length - 1, 0);
+  report("  alert to the provider", summary(received.map(([n, at]) => arrivals.get(n)[0].at - at)));
+  report("  missed; duplicates", `${PAGES - received.length}; ${duplicates}`);
+}
+
+async function kills(peers) {
+  const done = new AbortController();
+  const killer = (async () => {
+    for (let n = 0; !done.signal.aborted; ++n) {
+      const peer = peers[n % peers.length];
+      const restart = async () => {
+        await peer.kill();
+        await sleep(2000);
+        await peer.start();
+      };
+      await Promise.all([restart(), sleep(5000)]);
+    }
+  })();
+  await stream(peers);
+  done.abort();
+  await killer;
+}
+
+async function failover(peers) {
+  for (const kind of ["killed", "refused", "hanging"]) {
+    const times = [];
+    for (const trial of range(TRIALS)) {
+      const probe = nextName();
+      await fire(peers, probe);
+      const { sender } = await arrival(probe);
+      await sleep(2000);
+      const victim = peers.find(({ name }) => name === sender);
+      if (kind === "killed") await victim.kill();
+      else fault = { sender, status: kind === "refused" ? 503 : 0 };
+      const name = nextName();
+      const at = await fire(peers, name, trial);
+      times.push((await arrival(name)).at - at);
+      fault = null;
+      if (kind === "killed") await victim.start();
+      await linked(peers);
+      await sleep(5000);
+    }
+    report(`  the responsible peer is ${kind}`, summary(times));
+  }
+}
+
+// Its cluster settings are the defaults. It does not wait to group alerts.
+async function alertmanager() {
+  const addresses = [await freeAddress(), await freeAddress(), await freeAddress()];
+  const others = addresses.map((address) => `--cluster.peer=${address}`);
+  const nodes = [];
+  for (const [n, address] of addresses.entries()) {
+    const flags = [`--cluster.listen-address=${address}`, ...others];
+    nodes.push(await Alertmanager.start(`${provider.url}/${n}`, "unused", flags));
+  }
+  await Promise.all(nodes.map((node) => node.printed(/gossip settled/)));
+  const notify = async (live) => {
+    const name = nextName();
+    const at = performance.now();
+    await Promise.all(live.map((node) => node.fire({ alertname: name }, {})));
+    const first = await arrival(name);
+    return { ...first, took: first.at - at };
+  };
+  const { sender, took } = await notify(nodes);
+  report("  alert to the receiver", `${took.toFixed(0)} ms`);
+  fault = { sender, status: 503 };
+  report("  the first node is refused", `${(await notify(nodes)).took.toFixed(0)} ms`);
+  fault = null;
+  await nodes[sender].kill();
+  const live = nodes.filter((node) => node !== nodes[sender]);
+  report("  the first node is killed", `${(await notify(live)).took.toFixed(0)} ms`);
+  await Promise.all(nodes.map((node) => node.stop()));
+}
+
+async function idle(peers, count) {
+  for (const n of range(count)) await Promise.all([fire(peers, nextName(), n), sleep(10)]);
+  await sleep(IDLE_SECONDS * 1000);
+  const ticks = ({ pid }) => {
+    const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1].split(" ");
+    return Number(fields[11]) + Number(fields[12]);
+  };
+  const earlier = peers.map(ticks);
+  await sleep(IDLE_SECONDS * 1000);
+  for (const [n, peer] of peers.entries()) {
+    const percent = (100 * (ticks(peer) - earlier[n])) / TICKS_PER_SECOND / IDLE_SECONDS;
+    const status = readFileSync(`/proc/${peer.pid}/status`, "utf8");
+    const mebibytes = (key) => (status.match(new RegExp(`${key}:\\s+(\\d+)`))[1] / 1024).toFixed(0);
+    const memory = `${mebibytes("VmRSS")} MiB resident, ${mebibytes("RssAnon")} of it heap`;
+    report(`  peer ${peer.name}`, `${percent.toFixed(2)}% of a core, ${memory}`);
+  }
+}
+
+async function withMuster(title, run, schedules) {
+  console.log(title);
+  const peers = await startMuster(schedules);
+  await run(peers);
+  await Promise.all(peers.map((peer) => peer.stop()));
+}
+
+const parts = {
+  calm: () => withMuster("Muster without faults", stream),
+  kills: () => withMuster("Muster with a kill every 5 s", kills),
+  failover: () => withMuster("Muster's failover", failover),
+  async alertmanager() {
+    console.log("Alertmanager's failover");
+    await alertmanager();
+  },
+  async idle() {
+    for (const count of [1000, 10_000]) {
+      const title = `Muster with ${count} schedules and open escalations`;
+      await withMuster(title, (peers) => idle(peers, count), count);
+    }
+  },
+};
+const chosen = process.argv.slice(2);
+for (const name of chosen.length > 0 ? chosen : Object.keys(parts)) await parts[name]();
+await provider.close();

@@ -1,0 +1,39 @@
+// Schedules, policies and contacts, and any text in a calendar or a mail header.
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "node/os/time_zone.h"
+#include "slack/oncall/policy.h"
+#include "slack/oncall/shifts.h"
+#include "slack/paging/front/calendar_feed.h"
+#include "slack/paging/providers/mail.h"
+#include "tests/fuzz/target.h"
+
+FUZZ_TARGET(oncall) {
+  namespace oncall = slack::oncall;
+  if (const auto schedule = oncall::parse_schedule(bytes)) {
+    const crdt::WallTime from(std::chrono::days(20'240));
+    const crdt::WallTime to = from + std::chrono::days(14);
+    crdt::WallTime reached = from;
+    for (const auto& shift : oncall::shifts_between(*schedule, node::utc_offset_of, from, to)) {
+      CHECK(shift.start == reached && shift.end > shift.start);
+      reached = shift.end;
+    }
+    CHECK(reached == to);
+  }
+  if (const auto policy = oncall::parse_policy(bytes)) CHECK(policy->total_steps() > 0);
+  if (const auto person = oncall::parse_pageable(bytes)) {
+    const nlohmann::json written{{"contacts", to_json(person->contacts)}};
+    CHECK(oncall::parse_pageable(written.dump()).value().contacts == person->contacts);
+  }
+
+  const std::string line = slack::paging::calendar_line("SUMMARY", bytes);
+  for (std::size_t at = line.find('\n'); at + 1 < line.size(); at = line.find('\n', at + 1)) {
+    CHECK(line[at + 1] == ' ');
+  }
+  const slack::paging::Notification notification{
+      .id = "1", .user = "U1", .contact = {}, .title = std::string(bytes)};
+  const std::string mail =
+      slack::paging::mail_call({.email = {.from = "a@example.com"}}, notification, {}).body;
+  CHECK(mail.find("\r\n\r\n") > mail.rfind("\r\nContent-Transfer-Encoding: base64"));
+}

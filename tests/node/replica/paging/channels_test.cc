@@ -1,0 +1,185 @@
+// What each channel sends, and how it is answered.
+#include <regex>
+
+#include "tests/node/replica/paging/pager.h"
+
+namespace tests::paging {
+namespace {
+
+json ann_has(const std::string& contacts) {
+  return {{"people", {{"U1", {{"contacts", json::parse(contacts)}}}}}};
+}
+
+std::string first_match(const std::string& text, const std::string& pattern) {
+  std::smatch found;
+  EXPECT_TRUE(std::regex_search(text, found, std::regex(pattern))) << text;
+  return found.str(1);
+}
+
+std::string state_of(Pager& team, const std::string& incident) {
+  return team.read(incident)["pages"][0]["state"];
+}
+
+TEST(PageChannels, ALinkShowsAButtonAndOnlyAPostAcknowledges) {
+  Pager team;
+  const std::string incident = team.fire();
+  team.wait(1s);
+  const std::string link = team.last("ntfy").link();
+  EXPECT_THAT(team.open("GET", link, 1).body, AllOf(HasSubstr("<button>"), HasSubstr("checkout")));
+  std::string forged = link;
+  forged[forged.size() - 5] ^= 1;
+  for (const std::string& wrong :
+       {forged, link.substr(0, link.size() - 4), std::string("/paging/ack")}) {
+    EXPECT_EQ(team.open("POST", wrong, 1).status, 404);
+  }
+  EXPECT_EQ(state_of(team, incident), "escalating");
+  EXPECT_EQ(team.call("POST", '/' + link, {}, {.who = "", .peer = 1}).status, 200);
+  team.wait(1s);
+  EXPECT_EQ(state_of(team, incident), "acknowledged");
+  EXPECT_THAT(team.open("GET", link, 2).body,
+              AllOf(HasSubstr("Acknowledged by"), Not(HasSubstr("<button>"))));
+  team.open("POST", link, 2);
+  EXPECT_EQ(team.only(2).mentions("acknowledged the page for checkout"), 1);
+}
+
+TEST(PageChannels, TheButtonInSlackAcknowledges) {
+  Pager team;
+  const std::string incident = team.fire();
+  team.wait(2s);
+  ASSERT_THAT(team.posts("page", "DU1"), SizeIs(1));
+  team.act(team.slack.client().press_in_channel(team.now(), "U1", "Acknowledge", "DU1"), 1);
+  EXPECT_EQ(state_of(team, incident), "acknowledged");
+  EXPECT_THAT(team.last_ephemeral("U1"), HasSubstr("Acknowledged"));
+}
+
+TEST(PageChannels, AReplyToATextAcknowledgesOnlyThePageThatItNames) {
+  Pager team(ann_has(R"([{"sms": "+1 (500) 555-0001"}])"));
+  const std::string first = team.fire("first");
+  team.wait(1s);
+  const std::string code = first_match(team.last("sms").fields["Body"], R"(ACK (\d+))");
+  const std::string second = team.fire("second");
+  team.wait(1s);
+  const auto reply = [&](const std::string& from, const std::string& body,
+                         const std::string& token) {
+    return team.from_twilio("/paging/twilio/sms", {{"From", from}, {"Body", body}}, 1, token);
+  };
+  EXPECT_EQ(reply("+15005550001", "ack", "guessed").status, 403);
+  EXPECT_THAT(reply("+15005550007", "ack", "twilio-token").body, Not(HasSubstr("<Message>")));
+  EXPECT_THAT(reply("+15005550001", "what?", "twilio-token").body, HasSubstr("Not acknowledged"));
+  EXPECT_EQ(state_of(team, first), "escalating");
+  EXPECT_THAT(reply("+15005550001", " Ack " + code + ".\n", "twilio-token").body,
+              HasSubstr("Acknowledged"));
+  EXPECT_EQ(state_of(team, first), "acknowledged");
+  EXPECT_EQ(state_of(team, second), "escalating");
+  reply("+15005550001", "OK", "twilio-token");
+  EXPECT_EQ(state_of(team, second), "acknowledged");
+}
+
+TEST(PageChannels, OnlyAKeyPressAcknowledgesACall) {
+  Pager team(ann_has(R"([{"voice": "+15005550001"}])"));
+  const std::string incident = team.fire();
+  team.wait(1s);
+  const json call = team.last("voice").fields;
+  const std::string action = first_match(call["Twiml"], "action=\"https://page.test([^\"]+)\"");
+  const std::string report = first_match(call["StatusCallback"], "https://page.test(.+)");
+  EXPECT_EQ(team.from_twilio(report, {{"CallStatus", "completed"}}).status, 200);
+  EXPECT_THAT(team.from_twilio(action, {{"Digits", "5"}}).body, HasSubstr("not acknowledged"));
+  EXPECT_EQ(state_of(team, incident), "escalating");
+  EXPECT_THAT(team.from_twilio(action, {{"Digits", "1"}}, 2).body, HasSubstr("<Say>Acknowledged"));
+  EXPECT_EQ(state_of(team, incident), "acknowledged");
+}
+
+TEST(PageChannels, ATextThatTheCarrierRefusesCountsAsFailed) {
+  Pager team(ann_has(R"([{"sms": "+15005550001"}])"));
+  team.outage = true;
+  team.fire();
+  team.wait(10s);
+  team.from_twilio(first_match(team.last("sms").fields["StatusCallback"], "https://page.test(.+)"),
+                   {{"MessageStatus", "undelivered"}, {"ErrorCode", "30034"}});
+  team.wait(1s);
+  EXPECT_EQ(team.only().mentions("by sms: Twilio reported undelivered, error 30034"), 1);
+  EXPECT_THAT(team.received(), ElementsAre("sms +15005550001", "ntfy bob"));
+}
+
+TEST(PageChannels, AnAcknowledgementInPushoverIsFetchedAndItsRepeatsAreCanceled) {
+  Pager team(ann_has(R"([{"pushover": "annkey"}])"));
+  const std::string incident = team.fire();
+  team.wait(15s);
+  EXPECT_EQ(state_of(team, incident), "escalating");
+  team.pushover_acknowledged = true;
+  team.wait(11s);
+  EXPECT_EQ(state_of(team, incident), "acknowledged");
+  EXPECT_THAT(team.last("withdrawal").call.url,
+              HasSubstr("/cancel_by_tag/" + team.last("pushover").fields.value("tags", "")));
+}
+
+TEST(PageChannels, AlertTextStaysTextInEveryChannel) {
+  Pager team(ann_has(R"([{"ntfy": "ann"}, {"pushover": "annkey"}, {"email": "ann@example.com"},
+                         {"sms": "+15005550001"}, {"voice": "+15005550001"}, {"webhook": true}])"));
+  const std::string hostile =
+      "Größe\r\nBcc: eve@example.com\r\n\r\n</Say><Dial>1</Dial> <!channel> &";
+  team.fire("checkout", 0, {{"alertname", hostile}, {"detail", std::string(9000, 'x')}});
+  team.wait(2s);
+  ASSERT_THAT(team.received(), SizeIs(6));
+  const std::string mail = team.last("email").call.body;
+  const std::string head = mail.substr(0, mail.find("\r\n\r\n"));
+  EXPECT_THAT(head, AllOf(HasSubstr("\r\nSubject: =?UTF-8?B?"),
+                          HasSubstr("Content-Transfer-Encoding"), Not(HasSubstr("Bcc"))));
+  EXPECT_THAT(
+      team.last("voice").fields.value("Twiml", ""),
+      AllOf(HasSubstr("SEV1: Größe"), HasSubstr("&#60;Dial&#62;"), Not(HasSubstr("<Dial>"))));
+  for (const char* push : {"ntfy", "pushover"}) {
+    const json& fields = team.last(push).fields;
+    EXPECT_THAT(fields.value("title", ""),
+                AllOf(HasSubstr("Größe"), HasSubstr("<Dial>"), Not(HasSubstr("\n"))));
+    EXPECT_FALSE(fields.contains("markdown") || fields.contains("html"));
+  }
+  EXPECT_THAT(team.posts("page", "DU1"), ElementsAre(Not(HasSubstr("<!channel>"))));
+  EXPECT_THAT(team.open("GET", team.last("ntfy").link()).body, Not(HasSubstr("<Dial>")));
+}
+
+TEST(PageContacts, APersonEditsAndTestsOnlyTheirOwn) {
+  Pager team;
+  const api::Via bob{team.sign_in_from_slack("U2")};
+  const json contacts =
+      json::parse(R"({"contacts": [{"pushover": "unknown"}, {"ntfy": "bob-2"}]})");
+  EXPECT_EQ(team.call("GET", "/people/U1/contacts", {}, bob).status, 403);
+  EXPECT_EQ(team.call("PUT", "/people/U1/contacts", contacts, bob).status, 403);
+  EXPECT_EQ(team.call("POST", "/people/U1/test-page", {}, bob).status, 403);
+  EXPECT_THAT(
+      team.call("PUT", "/people/me/contacts", R"({"contacts": [{"sms": "555"}]})", bob).reply.body,
+      HasSubstr("country code"));
+  team.write("PUT", "/people/me/contacts", contacts, bob);
+  team.apply(json::parse(R"({"people": {"U2": {"contacts": [{"ntfy": "bob"}]}}})"));
+  EXPECT_EQ(team.read("/people/U2/contacts")["contacts"][1]["ntfy"], "bob-2");
+
+  const auto exchange =
+      team.cluster.submit(0, team.request("POST", "/people/me/test-page", {}, bob));
+  team.wait(1s);
+  ASSERT_NE(team.cluster.reply(0, exchange), nullptr);
+  const json results = json::parse(team.cluster.reply(0, exchange)->body)["results"];
+  EXPECT_EQ(results[0]["error"], "HTTP 400, the user key is invalid");
+  EXPECT_EQ(results[1]["error"], nullptr);
+  EXPECT_THAT(team.open("POST", team.last("ntfy").link(), 1).body, HasSubstr("The test worked"));
+  EXPECT_EQ(team.call("POST", "/people/me/test-page", {}, bob).status, 429);
+  team.write("PUT", "/people/U3/contacts", {{"contacts", json::array()}});
+  EXPECT_EQ(team.write("POST", "/people/U3/test-page", {})["results"][0]["slack"], true);
+}
+
+TEST(PageContacts, ReachNoReaderEventOrLog) {
+  Pager team(ann_has(R"([{"ntfy": "secret-topic"}, {"sms": "+15005550009"}])"));
+  const std::string incident = team.fire();
+  team.wait(30s);
+  std::string seen = team.read(incident).dump() + team.read(incident + "/timeline").dump();
+  for (const char* path : {"//config", "//config/incident/people/U1", "//status", "/cluster",
+                           "/on-call/warnings", "/policies", "/people", "/people/U1/contacts"}) {
+    seen += team.call("GET", path, {}, {kReader}).reply.body;
+  }
+  seen += team.call("GET", "//audit").reply.body;
+  for (std::size_t peer = 0; peer < 3; ++peer) seen += json(team.cluster.notices(peer)).dump();
+  EXPECT_THAT(seen, AllOf(HasSubstr("page.sent"), Not(HasSubstr("secret-topic")),
+                          Not(HasSubstr("5550009"))));
+}
+
+}  // namespace
+}  // namespace tests::paging

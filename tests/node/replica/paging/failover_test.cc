@@ -1,0 +1,122 @@
+// A page does not depend on one peer.
+#include "tests/node/replica/paging/pager.h"
+
+namespace tests::paging {
+namespace {
+
+TEST(PageFailover, TheNextPeerSendsWhenTheOwnerIsDead) {
+  Pager team;
+  const std::size_t owner = team.owner();
+  team.cluster.stall(true);
+  team.cluster.crash(owner);
+  team.cluster.stall(false);
+  team.fire("checkout", (owner + 1) % 3);
+  team.wait(2500ms);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+  team.wait(2min);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob"));
+}
+
+TEST(PageFailover, TheNextPeerSendsWhenTheOwnerCannotUseTheProvider) {
+  for (const auto& [status, within] : {std::pair(503, 1s), {403, 1s}, {400, 1s}, {0, 9s}}) {
+    SCOPED_TRACE(status);
+    Pager team;
+    const std::size_t owner = team.owner();
+    team.fault = [owner, status = status](const Request& request) {
+      return request.peer == owner ? std::optional(slack::HttpResult{status}) : std::nullopt;
+    };
+    team.fire();
+    team.wait(within);
+    EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+    team.wait(2min);
+    EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob"));
+  }
+}
+
+TEST(PageFailover, AMessageThatWaitedOutAnOutageIsDroppedIfThePageHasEnded) {
+  Pager team;
+  team.fault = [](const Request&) { return slack::HttpResult{503}; };
+  const std::string answered = team.fire("answered");
+  team.fire("unanswered");
+  team.wait(20s);
+  EXPECT_THAT(team.read("/on-call/warnings").dump(), HasSubstr("failing-provider"));
+  team.write("POST", answered + "/commands", {{"text", "ack"}});
+  team.fault = {};
+  team.wait(30s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+  EXPECT_THAT(team.last("ntfy").fields.value("title", ""), HasSubstr("unanswered"));
+  EXPECT_THAT(team.read("/on-call/warnings").dump(), Not(HasSubstr("failing-provider")));
+}
+
+TEST(PageFailover, AWrongAddressIsGivenUpAndDelaysNobodyElse) {
+  Pager team(json::parse(R"({"people": {"U1": {"contacts": [{"sms": "+15005550009"}]},
+                                        "U2": {"contacts": [{"sms": "+15005550002"}]}}})"));
+  team.fire();
+  team.wait(61s);
+  EXPECT_THAT(team.received(), ElementsAre("sms +15005550002"));
+  EXPECT_LE(team.requests.size(), 5);
+  EXPECT_EQ(team.only().mentions("could not page <@U1> by sms: HTTP 400, error 21614"), 1);
+}
+
+TEST(PageFailover, BothSidesOfAPartitionPageAndEitherSidesAnswerEndsIt) {
+  Pager team({{"policies", {{"checkout", {{"repeat", 5}}}}}});
+  team.fire();
+  team.wait(1s);
+  const std::string link = team.last("ntfy").link();
+  team.split_off(2);
+  team.wait(1min);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob", "ntfy bob"));
+  EXPECT_EQ(team.open("POST", link, 2).status, 200);
+  team.cluster.heal();
+  team.wait(5min);
+  EXPECT_THAT(team.received(), SizeIs(3));
+}
+
+TEST(PageFailover, ALinkWorksOnAPeerThatHasNotHeardOfThePage) {
+  Pager team;
+  team.split_off(2);
+  const std::string incident = team.fire();
+  team.wait(3s);
+  EXPECT_THAT(team.open("POST", team.last("ntfy").link(), 2).body, HasSubstr("Acknowledged"));
+  team.cluster.heal();
+  team.wait(3min);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+  EXPECT_EQ(team.read(incident)["pages"][0]["acknowledgements"][0]["by"]["id"], "U1");
+}
+
+TEST(PageFailover, OneAnswerEndsThePagesThatBothSidesBeganForOneAlert) {
+  Pager team({{"policies", {{"checkout", {{"repeat", 5}}}}}});
+  team.split_off(2);
+  const json alert = team.alert("web1", {{"severity", "critical"}});
+  team.deliver({alert}, 0);
+  team.deliver({alert}, 2);
+  team.wait(5s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann"));
+  team.open("POST", team.last("ntfy").link(), 2);
+  team.cluster.heal();
+  team.wait(5min);
+  EXPECT_THAT(team.received(), SizeIs(2));
+}
+
+TEST(PageFailover, ARestartOfAllPeersNeitherLosesNorRepeatsAPage) {
+  Pager team({{"policies", {{"checkout", {{"repeat", 3}}}}}});
+  const auto restart_after = [&](std::chrono::seconds pause) {
+    for (std::size_t peer = 0; peer < 3; ++peer) team.cluster.crash(peer);
+    team.cluster.pass(pause);
+    for (std::size_t peer = 0; peer < 3; ++peer) team.cluster.start(peer);
+  };
+  team.fire();
+  team.wait(10s);
+  restart_after(5s);
+  team.wait(44s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+  team.wait(3s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob"));
+  restart_after(20min);  // Six steps are missed.
+  team.wait(1min);
+  EXPECT_THAT(team.received(),
+              UnorderedElementsAre("ntfy ann", "ntfy bob", "ntfy ann", "ntfy bob"));
+}
+
+}  // namespace
+}  // namespace tests::paging

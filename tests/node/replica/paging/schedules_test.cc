@@ -1,0 +1,159 @@
+// Schedules through the API, Slack and the calendar feed.
+#include <fstream>
+#include <regex>
+
+#include "slack/text/calendar.h"
+#include "tests/node/replica/paging/pager.h"
+#include "tests/support/places.h"
+
+namespace tests::paging {
+namespace {
+
+// In the tests' time, 21 September 2026, it is Ann's week.
+const json kPrimary = json::parse(R"({"schedules": {"primary": {"zone": "Europe/Berlin", "layers":
+    [{"start": "2026-09-21T09:00", "period": {"weeks": 1}, "participants": ["U1", "U2"]}]}}})");
+
+// The cases call people "ann" and so on.
+json with_user_ids(const std::string& line) {
+  std::string text = line;
+  for (const std::string name : {"ann", "bob", "cy", "dee", "eve", "fay", "gus"}) {
+    std::string id = "\"U0" + name + '"';
+    std::ranges::transform(id, id.begin(),
+                           [](char c) { return static_cast<char>(std::toupper(c)); });
+    text = std::regex_replace(text, std::regex('"' + name + '"'), id);
+  }
+  return json::parse(text);
+}
+
+TEST(Schedules, AnswerEveryRecordedCase) {
+  Pager team;
+  std::ifstream file(source_dir() + "/tests/node/replica/paging/schedule-cases.jsonl");
+  int cases = 0;
+  for (std::string line; std::getline(file, line); ++cases) {
+    const json one = with_user_ids(line);
+    SCOPED_TRACE(one["id"].dump() + one["why"].dump());
+    team.apply({{"schedules", {{"case", one["schedule"]}}}});
+    for (const char* time : {"instant", "local"}) {
+      EXPECT_EQ(team.read("/schedules/case/on-call?at=" + one.value(time, "")),
+                (json{{"person", one["expected"]}, {"until", one["until"]}}));
+    }
+  }
+  EXPECT_EQ(cases, 66);
+}
+
+TEST(Schedules, RefuseWhatCannotWorkAndWarnOfTheRest) {
+  Pager team;
+  json wrong = kPrimary;
+  wrong["schedules"]["primary"]["zone"] = "Europe/Berln";
+  EXPECT_THAT(team.call("POST", "//apply", wrong).reply.body, HasSubstr("Europe/Berln"));
+  EXPECT_EQ(team.call("GET", "/schedules/primary/on-call").status, 404);
+
+  json gappy = kPrimary;
+  gappy["schedules"]["primary"]["layers"][0]["participants"] = {"U3", nullptr};
+  EXPECT_THAT(team.apply(gappy)["warnings"].dump(),
+              AllOf(HasSubstr("nobody is on call from 2026-09-28T07:00:00Z"),
+                    HasSubstr("U3 has no contact besides Slack")));
+  EXPECT_THAT(team.read("/on-call/warnings", {kReader}).dump(),
+              AllOf(HasSubstr("schedule-gap"), HasSubstr("slack-only-contact")));
+  EXPECT_EQ(team.call("GET", "/schedules/primary/on-call?at=soon").status, 400);
+  EXPECT_EQ(team.read("/schedules")["schedules"][0]["name"], "primary");
+  EXPECT_EQ(team.read("/policies")["policies"][0]["steps"][1]["people"][0], "U2");
+}
+
+TEST(Schedules, TheNewestOverrideWinsAndTheOlderOneResumes) {
+  Pager team(kPrimary);
+  const auto in = [&](std::chrono::hours time) { return slack::timestamp_text(team.now() + time); };
+  const api::Via bob{team.sign_in_from_slack("U2")};
+  team.write("POST", "/schedules/primary/overrides", {{"person", "U2"}, {"end", in(8h)}}, bob);
+  const json newer = team.write("POST", "/schedules/primary/overrides",
+                                {{"person", nullptr}, {"start", in(1h)}, {"end", in(2h)}});
+  const auto people = [&] {
+    json found;
+    const json schedule = team.read("/schedules/primary?to=" + in(10h), {.peer = 1});
+    for (const json& shift : schedule["shifts"]) found.push_back(shift["person"]);
+    return found;
+  };
+  EXPECT_EQ(people(), json::parse(R"(["U2", null, "U2", "U1"])"));
+  const std::string path = "/schedules/primary/overrides/" + newer.value("id", "");
+  EXPECT_EQ(team.call("DELETE", path, {}, {team.sign_in_from_slack("U3")}).status, 403);
+  team.write("DELETE", path, {}, bob);
+  team.apply(kPrimary);
+  EXPECT_EQ(people(), json::parse(R"(["U2", "U1"])"));
+}
+
+TEST(Schedules, AShiftChangesHandsInSlackAndBothPeopleAreToldOnce) {
+  Pager team(kPrimary);
+  team.wait(15s);
+  const auto messages = [&](const std::string& user) {
+    std::vector<std::string> texts;
+    for (const auto& message : team.slack.messages('D' + user)) texts.push_back(message.blocks);
+    return texts;
+  };
+  EXPECT_THAT(messages("U1"), IsEmpty());
+  EXPECT_THAT(team.ir("oncall"), AllOf(HasSubstr("<@U1> until"), HasSubstr("then <@U2>")));
+  EXPECT_THAT(team.ir("oncall take", "U3"), HasSubstr("Only people who are set up"));
+  EXPECT_THAT(team.ir("oncall give <@U2|bob> 10m"), HasSubstr("Done"));
+  team.wait(11min);
+  EXPECT_THAT(messages("U2"),
+              ElementsAre(HasSubstr("You are on call for *primary*"), HasSubstr("has ended")));
+  EXPECT_THAT(messages("U1"), ElementsAre(HasSubstr("has ended"), HasSubstr("You are on call")));
+}
+
+TEST(Schedules, APersonaFollowsTheShift) {
+  Pager team;
+  team.enroll("U2");
+  team.onboard("U2", {{":pager:", {{"name", "Bob (on call)"}}}});
+  json file = kPrimary;
+  file["schedules"]["primary"]["persona"] = "pager";
+  team.apply(file);
+  team.run();
+  EXPECT_EQ(team.profile("U2").first, "Bob");
+  team.ir("oncall take 2m", "U2");
+  team.run();
+  EXPECT_EQ(team.profile("U2").first, "Bob (on call)");
+  EXPECT_EQ(team.status(":palm_tree:", "U2").first, app::kAwayProfile.first);
+  EXPECT_EQ(team.status("", "U2").first, "Bob (on call)");
+  team.run(2min);
+  EXPECT_EQ(team.profile("U2").first, "Bob");
+}
+
+TEST(Schedules, SomeoneWhomSlackDeactivatesIsNoLongerPaged) {
+  Pager team(kPrimary);
+  const auto report = [&](bool deleted) {
+    const json user{{"id", "U1"}, {"deleted", deleted}};
+    team.act(json{{"type", "event_callback"},
+                  {"team_id", "T1"},
+                  {"api_app_id", "A1"},
+                  {"event_id", deleted ? "Ev1" : "Ev2"},
+                  {"event_time", team.now().time_since_epoch() / 1s},
+                  {"event", {{"type", "user_change"}, {"user", user}}}}
+                 .dump());
+  };
+  report(true);
+  EXPECT_EQ(team.read("/schedules/primary/on-call")["person"], nullptr);
+  team.fire();
+  team.wait(1s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy bob"));
+  report(false);
+  EXPECT_EQ(team.read("/schedules/primary/on-call")["person"], "U1");
+}
+
+TEST(Schedules, TheFeedHasAPersonsShiftsUntilItsAddressIsRevoked) {
+  Pager team(kPrimary);
+  const api::Via bob{team.sign_in_from_slack("U2")};
+  const std::string url = team.write("POST", "/people/me/calendar", {}, bob)["url"];
+  EXPECT_EQ(team.write("POST", "/people/me/calendar", {}, bob)["url"], url);
+  const std::string target = url.substr(url.find("/paging/"));
+  const std::string own = team.open("GET", target, 1).body;
+  EXPECT_THAT(own,
+              AllOf(HasSubstr("DTSTART:20260928T070000Z\r\nDTEND:20261005T070000Z\r\n"),
+                    HasSubstr("DTSTART:20261026T080000Z"), Not(HasSubstr("DTSTART:20260921"))));
+  EXPECT_EQ(team.open("GET", target, 2).body, own);
+  EXPECT_THAT(team.open("GET", target + "&schedule=primary").body, HasSubstr("DTSTART:20260921"));
+  EXPECT_EQ(team.open("GET", target + '0').status, 404);
+  team.write("DELETE", "/people/me/calendar", {}, bob);
+  EXPECT_EQ(team.open("GET", target, 1).status, 404);
+}
+
+}  // namespace
+}  // namespace tests::paging

@@ -1,0 +1,186 @@
+// Compares shifts_between() with an evaluator that walks through time minute by minute.
+#include "slack/oncall/shifts.h"
+
+#include <absl/time/civil_time.h>
+#include <absl/time/time.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "crdt/base/rng.h"
+#include "node/os/time_zone.h"
+#include "slack/text/calendar.h"
+#include "tests/support/case_count.h"
+
+namespace tests::paging {
+namespace {
+
+using namespace std::chrono_literals;
+using slack::oncall::Layer;
+using slack::oncall::LocalTime;
+using slack::oncall::Override;
+using slack::oncall::Restriction;
+using slack::oncall::Schedule;
+
+constexpr int kMinutesPerDay = 24 * 60;
+
+// `clock` is the latest time that the zone's clocks have shown.
+bool is_open(const Restriction& rule, LocalTime clock) {
+  const auto today = std::chrono::floor<std::chrono::days>(clock);
+  for (auto day = today - std::chrono::days(7); day <= today; day += std::chrono::days(1)) {
+    if (!rule.days.test(std::chrono::weekday(day).c_encoding())) continue;
+    auto last = day;
+    while (last + rule.to <= day + rule.from ||
+           (rule.to_day && std::chrono::weekday(last) != *rule.to_day)) {
+      last += std::chrono::days(1);
+    }
+    if (day + rule.from <= clock && clock < last + rule.to) return true;
+  }
+  return false;
+}
+
+class NaiveLayer {
+ public:
+  explicit NaiveLayer(const Layer& layer) : layer_(layer), people_(layer.participants) {}
+
+  // Call it for every minute, starting before the layer does.
+  std::string person_at(crdt::WallTime time, LocalTime clock) {
+    while (layer_.start + layer_.period.hours * turns_ <= clock) {
+      if (turns_++ > 0) position_ = (position_ + 1) % people_.size();
+    }
+    for (const auto& edit : layer_.edits) {
+      if (edit.at == time) replace(edit.participants);
+    }
+    const bool open = layer_.restrictions.empty() ||
+                      std::ranges::any_of(layer_.restrictions,
+                                          [&](const auto& rule) { return is_open(rule, clock); });
+    return turns_ == 0 || !open || (layer_.end && *layer_.end <= clock) ? "" : people_[position_];
+  }
+
+ private:
+  void replace(const std::vector<std::string>& people) {
+    std::size_t position = 0;
+    for (std::size_t ahead = people_.size(); ahead-- > 0;) {
+      const auto kept = std::ranges::find(people, people_[(position_ + ahead) % people_.size()]);
+      if (kept != people.end()) position = static_cast<std::size_t>(kept - people.begin());
+    }
+    people_ = people;
+    position_ = position;
+  }
+
+  const Layer& layer_;
+  std::vector<std::string> people_;
+  std::size_t position_ = 0;
+  int turns_ = 0;
+};
+
+std::string naive_person(const Schedule& schedule, std::vector<NaiveLayer>& layers,
+                         crdt::WallTime time, LocalTime clock) {
+  const auto gone = [&](const std::string& person) {
+    return schedule.deactivated.contains(person) && schedule.deactivated.at(person) <= time;
+  };
+  std::string person;
+  for (NaiveLayer& layer : layers) {
+    const std::string own = layer.person_at(time, clock);
+    if (!own.empty() && !gone(own)) person = own;
+  }
+  for (const Override& one : schedule.overrides) {
+    const bool applies = one.replaces.empty() || one.replaces == person;
+    if (one.start <= time && time < one.end && applies && !gone(one.person)) person = one.person;
+  }
+  return person;
+}
+
+class ScheduleDice {
+ public:
+  ScheduleDice(std::uint64_t seed, crdt::WallTime start)
+      : rng_({static_cast<std::uint8_t>(seed), static_cast<std::uint8_t>(seed >> 8)}),
+        start_(start) {}
+
+  Schedule schedule(const std::string& zone) {
+    Schedule drawn{.zone = zone};
+    for (int i = below(3); i >= 0; --i) drawn.layers.push_back(layer());
+    for (int i = below(4); i > 0; --i) {
+      const crdt::WallTime from = instant(0, 9);
+      drawn.overrides.push_back({below(4) == 0 ? "" : person(), from,
+                                 from + 30min * (1 + below(90)), below(3) == 0 ? person() : "",
+                                 drawn.overrides.size()});
+    }
+    if (below(3) == 0) drawn.deactivated[person()] = instant(0, 9);
+    return drawn;
+  }
+
+ private:
+  int below(int bound) { return static_cast<int>(rng_.below(static_cast<std::uint64_t>(bound))); }
+  std::string person() { return "U" + std::to_string(below(5)); }
+  // Half hours meet the clock changes.
+  crdt::WallTime instant(int first_day, int days) {
+    return start_ + 24h * first_day + 30min * below(48 * days);
+  }
+  LocalTime local(int first_day, int days) {
+    return LocalTime(
+        std::chrono::floor<std::chrono::seconds>(instant(first_day, days).time_since_epoch()));
+  }
+
+  std::vector<std::string> people() {
+    std::vector<std::string> drawn;
+    for (int i = below(4); i >= 0; --i) {
+      if (std::string one = person(); std::ranges::count(drawn, one) == 0) drawn.push_back(one);
+    }
+    return drawn;
+  }
+
+  Layer layer() {
+    constexpr std::array kPeriods{1h, 5h, 12h, 24h, 48h, 168h};
+    Layer drawn{
+        .start = local(1, 2), .period = {kPeriods.at(rng_.below(6))}, .participants = people()};
+    if (below(4) == 0) drawn.end = local(4, 5);
+    for (int i = below(3); i > 0; --i) {
+      Restriction rule{1 + rng_.below(127), 30min * below(48), 30min * below(48)};
+      if (below(4) == 0) rule.to_day = std::chrono::weekday(static_cast<unsigned>(below(7)));
+      drawn.restrictions.push_back(rule);
+    }
+    for (int day = 4; day < 9 && below(2) == 0; day += 2) {
+      drawn.edits.push_back({instant(day, 2) + 1min, people()});
+    }
+    return drawn;
+  }
+
+  crdt::Rng rng_;
+  crdt::WallTime start_;
+};
+
+TEST(Shifts, AgreeWithAMinuteByMinuteEvaluator) {
+  // Each period has a clock change: by an hour, by half an hour, at midnight, or by a whole day.
+  const std::vector<std::pair<std::string, std::string>> periods{
+      {"Europe/Berlin", "2026-03-24"},       {"Europe/Berlin", "2026-10-20"},
+      {"Australia/Lord_Howe", "2026-03-31"}, {"America/Havana", "2025-10-28"},
+      {"America/Santiago", "2025-09-02"},    {"Pacific/Apia", "2011-12-25"}};
+  for (std::uint64_t seed = 0; seed < case_count<std::uint64_t>(24, 6'000); ++seed) {
+    const auto& [zone_name, date] = periods[seed % periods.size()];
+    absl::TimeZone zone;
+    ASSERT_TRUE(absl::LoadTimeZone(zone_name, &zone));
+    const crdt::WallTime start = slack::parse_rfc3339(date).value();
+    const Schedule schedule = ScheduleDice(seed, start).schedule(zone_name);
+    // The answer must not depend on where the range begins.
+    const crdt::WallTime from = start + 7h * (seed % 20);
+    const auto shifts = shifts_between(schedule, node::utc_offset_of, from, start + 240h);
+    std::vector<NaiveLayer> layers(schedule.layers.begin(), schedule.layers.end());
+    LocalTime clock{};
+    auto shift = shifts.begin();
+    for (int minute = 0; minute < 10 * kMinutesPerDay; ++minute) {
+      const crdt::WallTime time = start + 1min * minute;
+      const std::int64_t second = time.time_since_epoch() / 1s;
+      const int offset = zone.At(absl::FromUnixSeconds(second)).offset;
+      clock = std::max(clock, LocalTime(std::chrono::seconds(second + offset)));
+      const std::string expected = naive_person(schedule, layers, time, clock);
+      if (time < from) continue;
+      if (shift->end <= time) ++shift;
+      ASSERT_EQ(shift->person, expected)
+          << "seed " << seed << " at " << slack::timestamp_text(time);
+    }
+  }
+}
+
+}  // namespace
+}  // namespace tests::paging
