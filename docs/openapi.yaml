@@ -1151,7 +1151,7 @@ components:
               lead: {type: [string, 'null']}
               roles: {type: object, additionalProperties: {type: string}}
               playbook: {type: [string, 'null']}
-              page: {type: [string, 'null']}
+              page: {type: [string, 'null'], description: The policies of the rule and the severity}
               private: {type: boolean}
               workspace: {type: string}
     SignIn:

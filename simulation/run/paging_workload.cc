@@ -10,7 +10,7 @@ namespace simulation {
 namespace {
 
 constexpr Duration kProviderPeriod = 45s;  // The provider's faults change this often.
-constexpr int kAlertAttempts = 10;
+constexpr int kPagingAlertAttempts = 10;
 
 nlohmann::json paging_config() {
   const auto text_of = [](Duration time) { return std::to_string(time / 1s) + 's'; };
@@ -54,7 +54,8 @@ void PagingWorkload::schedule() {
   for (Time at = 5s; at < options.length; at += dice_.exponential(gap)) {
     const std::string group = "page" + std::to_string(++number);
     const NodeIndex peer = dice_.below(configured_.size());
-    context_.scheduler.at(at, [this, group, at, peer] { fire(group, at, peer, kAlertAttempts); });
+    context_.scheduler.at(at,
+                          [this, group, at, peer] { fire(group, at, peer, kPagingAlertAttempts); });
   }
 }
 

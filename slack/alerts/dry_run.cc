@@ -2,8 +2,10 @@
 
 #include <nlohmann/json.hpp>
 
+#include "slack/alerts/pages.h"
 #include "slack/alerts/wording.h"
 #include "slack/outbound/mrkdwn.h"
+#include "slack/text/comma_list.h"
 
 namespace slack::alerts {
 
@@ -22,7 +24,7 @@ nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
                       {"ignore", rule.ignore},
                       {"severity", text_or_null(severity == nullptr ? "" : severity->label)},
                       {"lead", text_or_null(lead_of(intake, rule))},
-                      {"page", text_or_null(rule.page)},
+                      {"page", text_or_null(comma_list(policies_for(rule, severity)))},
                       {"roles", rule.roles},
                       {"playbook", text_or_null(rule.playbook)},
                       {"private", rule.is_private},

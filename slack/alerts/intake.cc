@@ -78,14 +78,13 @@ crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, con
 Demand demand_of(const Intake& intake, const Alert& alert) {
   const Rule& rule = intake.rules.rule_for(alert.labels);
   const Severity* severity = severity_for(intake.recording.settings, rule, alert.labels);
-  Demand demand{severity == nullptr ? "" : severity->name,
-                {.playbook = rule.playbook,
-                 .lead = lead_of(intake, rule),
-                 .roles = rule.roles,
-                 .workspace = rule.workspace,
-                 .is_private = rule.is_private}};
-  if (!rule.page.empty()) demand.policies.insert(rule.page);
-  return demand;
+  return {severity == nullptr ? "" : severity->name,
+          {.playbook = rule.playbook,
+           .lead = lead_of(intake, rule),
+           .roles = rule.roles,
+           .workspace = rule.workspace,
+           .is_private = rule.is_private},
+          policies_for(rule, severity)};
 }
 
 class BatchIntake {

@@ -1,9 +1,11 @@
 // Pages the policies that alerts ask for.
 //
-// Alerts join a page of their policy that is still escalating. Once it has been acknowledged or has
-// ended, the next alert starts another. A page stops when all of its alerts have ended.
+// An alert joins a page of its policy that has a step to come. Otherwise it starts another. A page
+// stops when all of its alerts have ended.
 #pragma once
 
+#include <cstddef>
+#include <set>
 #include <string>
 
 #include "slack/alerts/group.h"
@@ -11,12 +13,23 @@
 
 namespace slack::alerts {
 
-// For a firing that has just been put on the timeline. `text` is markup.
-void page_for_firing(Draft& draft, const std::string& policy, const FiringId& id,
-                     const std::string& text);
-// For firings that the timeline has no room for. Their repeats and ends cannot be recognized, so
-// they start only the incident's first page of a policy, and keep a page from stopping.
-void page_for_unlisted(Draft& draft, const std::string& policy, const std::string& text);
+// `severity` is the alert's, and may be null.
+[[nodiscard]] std::set<std::string> policies_for(const Rule& rule, const Severity* severity);
+
+// An alert's request for a page.
+struct PageRequest {
+  std::string policy;
+  FiringId firing;
+  std::string text;  // Markup.
+  // It raises the incident's severity, and so does not wait for the next step of an earlier page.
+  bool raises = false;
+  // The timeline has no room for it, so its repeats and its end cannot be recognized. It pages only
+  // if it began after the policy's latest page and acknowledgement, and its page never stops.
+  bool unlisted = false;
+};
+
+// `policy_steps` counts the policy's steps with their repetitions.
+void page_for_alert(Draft& draft, const PageRequest& request, std::size_t policy_steps);
 
 void end_firing_in_pages(crdt::Edit& edit, const FiringId& id);
 

@@ -5,11 +5,11 @@
 #include "crdt/base/planted.h"
 #include "slack/alerts/demands.h"
 #include "slack/alerts/episodes.h"
-#include "slack/alerts/pages.h"
 #include "slack/feature/packed.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/settings/store.h"
 #include "slack/incident/vocabulary/alert_source.h"
+#include "slack/oncall/roster.h"
 
 namespace slack::alerts {
 namespace {
@@ -99,19 +99,24 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
                                      std::size_t listed_max) {
   std::vector<FiringId> listed;
   std::vector<FiringId> unlisted;
-  std::map<std::string, std::string> unlisted_pages;  // Texts by policy.
+  std::map<std::string, const Report*> newest_unlisted;  // By policy.
   std::string highest = highest_severity(recording_.settings, episode);
   const auto ended = static_cast<std::size_t>(std::ranges::count_if(
       episode.firings, [](const auto& firing) { return firing.second.end.has_value(); }));
   const std::size_t room = listed_max + std::min(ended, kEndedFiringsMax);
   for (const Report& report : reports) {
-    if (episode.firings.contains(report.id)) continue;
-    if (is_more_severe(recording_.settings, report.demand.severity, highest)) {
+    if (episode.firings.contains(report.id)) {
+      page_added_policies(episode, report);
+      continue;
+    }
+    const bool raises = is_more_severe(recording_.settings, report.demand.severity, highest);
+    if (raises) {
       highest = report.demand.severity;
     } else if (episode.firings.size() >= room) {
       unlisted.push_back(report.id);
       for (const std::string& policy : report.demand.policies) {
-        unlisted_pages.emplace(policy, report.text);
+        const Report*& newest = newest_unlisted[policy];
+        if (newest == nullptr || newest->id < report.id) newest = &report;
       }
       continue;
     }
@@ -123,16 +128,25 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
     listed.push_back(report.id);
     count("alerts_fired");
     for (const std::string& policy : report.demand.policies) {
-      page(episode, policy + ' ' + name,
-           [&](Draft& draft) { page_for_firing(draft, policy, report.id, report.text); });
+      page(episode, {policy, report.id, report.text, raises});
     }
   }
-  for (const auto& wanted : unlisted_pages) {
-    page(episode, wanted.first,
-         [&](Draft& draft) { page_for_unlisted(draft, wanted.first, wanted.second); });
+  for (const auto& [policy, newest] : newest_unlisted) {
+    page(episode, {.policy = policy, .firing = newest->id, .text = newest->text, .unlisted = true});
   }
   mark(episode, listed);
   return unlisted;
+}
+
+// A group in a storm's summary can gain an alert, and a rule can gain a policy.
+void Recorder::page_added_policies(Episode& episode, const Report& report) {
+  Firing& firing = episode.firings.at(report.id);
+  if (episode.closed_at || firing.end || !firing.demand) return;
+  for (const std::string& policy : report.demand.policies) {
+    if (!firing.demand->policies.insert(policy).second) continue;
+    remember('f', episode, report.id.text(), firing.demand->encode());
+    page(episode, {policy, report.id, report.text});
+  }
 }
 
 void Recorder::mark(Episode& episode, const std::vector<FiringId>& firings) {
@@ -219,14 +233,16 @@ void Recorder::write(const ChannelId& id, const crdt::RequestId& request,
 }
 
 // A page's id includes the episode, because an alert that nobody saw pages again in the next one.
-void Recorder::page(const Episode& episode, const std::string& cause,
-                    const std::function<void(Draft&)>& change) {
+void Recorder::page(const Episode& episode, const PageRequest& request) {
   if (failed_ || recording_.dry_run || episode.closed_at || !episode.declared) return;
+  const std::string cause = request.policy + ' ' + request.firing.text();
   const RequestOrigin origin{crdt::request_id_of({"alert page", episode.incident.name(), cause}),
                              recording_.actor, now_};
-  failed_ = !commit_writes(recording_.context,
-                           situation_of(recording_.context, episode.incident, recording_.settings),
-                           origin, change);
+  const auto policy = oncall::Roster(recording_.context).policy_for(request.policy);
+  failed_ = !commit_writes(
+      recording_.context, situation_of(recording_.context, episode.incident, recording_.settings),
+      origin,
+      [&](Draft& draft) { page_for_alert(draft, request, policy ? policy->total_steps() : 0); });
 }
 
 void Recorder::update(const std::string& key, const std::function<void(crdt::Edit&)>& change) {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "slack/alerts/group.h"
+#include "slack/alerts/pages.h"
 #include "slack/incident/change/draft.h"
 
 namespace slack::alerts {
@@ -84,8 +85,8 @@ class Recorder {
   [[nodiscard]] Demand feasible(Demand demand);
   void write(const ChannelId& id, const crdt::RequestId& request,
              const std::function<void(Draft&)>& change);
-  void page(const Episode& episode, const std::string& cause,
-            const std::function<void(Draft&)>& change);
+  void page(const Episode& episode, const PageRequest& request);
+  void page_added_policies(Episode& episode, const Report& report);
   void update(const std::string& key, const std::function<void(crdt::Edit&)>& change);
   void count(std::string_view counter);
   void add_event(const Episode& episode, const std::string& mark, Event event);

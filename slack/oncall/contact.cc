@@ -79,8 +79,7 @@ const PagingSettings::Provider* provider_of(const PagingSettings& settings, Chan
 std::string outbox_key(Channel channel) { return std::string(kOutboxKeyPrefix) + name_of(channel); }
 
 std::string read_phone_number(const ValueReader& value) {
-  // YAML reads an unquoted +15005550001 as a number.
-  std::string number = (value.json().is_number() ? "+" : "") + value.text(1, 40);
+  std::string number = value.text(1, 40);
   std::erase_if(
       number, [](char c) { return std::string_view(" -.()/").find(c) != std::string_view::npos; });
   const bool valid = number.size() >= 8 && number.size() <= 16 && number[0] == '+' &&

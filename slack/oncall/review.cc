@@ -46,6 +46,7 @@ class RosterReview {
     for (const std::string& name : roster_.names(kPolicyKeys)) review_policy(name);
     for (const std::string& user : paged_) review_person(user);
     for (const Channel channel : kChannels) review_channel(channel);
+    review_links();
     review_zones();
     for (const auto& [code, count] : counts_) {
       if (count <= kFindingsPerKindMax) continue;
@@ -128,9 +129,20 @@ class RosterReview {
     const auto status = ledger ? work::read_destination_status(*ledger) : work::DestinationStatus();
     if (status.failed_at <= status.succeeded_at) return;
     add({"failing-provider",
-         "Paging by " + name + " is failing. The last attempt, at " +
-             timestamp_text(status.failed_at) + ", ended with: " + escape_control(status.error),
-         "Check the provider and its settings under `paging`, then send a test page"});
+         "The last attempt to page by " + name + ", at " + timestamp_text(status.failed_at) +
+             ", failed: " + escape_control(status.error),
+         "Check the contact, the provider and its settings, then send a test page"});
+  }
+
+  void review_links() {
+    const AppSettings& settings = peer_.settings;
+    const bool has_links = used_.size() > used_.count(Channel::kSlack);
+    if (!has_links || !settings.paging.public_url.empty() || !settings.public_url.empty()) return;
+    if (!settings.console_url.starts_with("http://")) return;
+    add({"no-public-url",
+         "The links and buttons in pages lead to " + settings.console_url +
+             ", which a phone probably cannot reach",
+         "Set paging.public_url on every peer", false});
   }
 
   void review_zones() {

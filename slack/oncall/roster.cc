@@ -34,6 +34,30 @@ std::optional<crdt::WallTime> deactivation_in(const crdt::Document& person) {
   return time == crdt::WallTime() ? std::nullopt : std::optional(time);
 }
 
+// The operator's contacts in a value of `people`, in a form to compare. Empty if the value is null.
+std::string listed_contacts(std::string_view listed) {
+  const auto person = parse_pageable(listed);
+  return person ? json_text(to_json(person->contacts)) : "";
+}
+
+struct OwnContacts {
+  std::string json;   // Like an entry of `people`.
+  std::string basis;  // The listed_contacts() that they replaced.
+
+  static auto fields(auto& self) { return std::tie(self.json, self.basis); }
+};
+
+// Whether an operator has since changed the person's contacts or removed the person. `listed` is
+// the value in `config`, or the one that an apply would leave.
+bool is_replaced(const crdt::Leaf& own, const crdt::Document& config, std::string_view listed) {
+  const crdt::Leaf* applied = config.winner("value");
+  if (listed == config_value(config) && applied != nullptr && applied->rank < own.rank)
+    return false;
+  const std::string basis = unpack<OwnContacts>(own.value).basis;
+  const std::string current = listed_contacts(listed);
+  return current != basis && !(basis.empty() && current == "[]");
+}
+
 std::string config_key_of(std::string_view family, std::string_view name) {
   return std::string(kSharedKeyPrefix).append(family).append(name);
 }
@@ -110,6 +134,20 @@ std::optional<Policy> Roster::policy_for(const std::string& target) {
   return Policy{{{.schedules = {target}}}, kDirectPageRepeats};
 }
 
+bool Roster::reaches_anyone(const std::string& target) {
+  return std::ranges::any_of(
+      policy_for(target).value_or(Policy()).steps,
+      [&](const PolicyStep& step) { return !people_to_notify(step, peer_.now).empty(); });
+}
+
+std::set<std::string> Roster::people_to_notify(const PolicyStep& step, crdt::WallTime time) {
+  std::set<std::string> people(step.people.begin(), step.people.end());
+  for (const std::string& schedule : step.schedules) people.insert(on_call(schedule, time));
+  std::erase_if(people,
+                [&](const std::string& user) { return user.empty() || contacts(user).empty(); });
+  return people;
+}
+
 Pageable Roster::person(const std::string& user) {
   if (!is_slack_id(user)) return {};
   const std::string listed = value(kPeopleKeys, user);
@@ -119,12 +157,9 @@ Pageable Roster::person(const std::string& user) {
   if (!person.deactivated) person.deactivated = deactivation_in(own);
   const crdt::Leaf* edited = own.winner(kOwnContactsPath);
   if (edited == nullptr) return person;
-  const crdt::Document config = read(config_key_of(kPeopleKeys, user));
-  const crdt::Leaf* applied = config.winner("value");
-  const bool replaced =
-      listed != config_value(config) || (applied != nullptr && applied->rank > edited->rank);
-  const auto newer = parse_pageable(edited->value);
-  if (!replaced && newer) person.contacts = newer->contacts;
+  if (is_replaced(*edited, read(config_key_of(kPeopleKeys, user)), listed)) return person;
+  const auto newer = parse_pageable(unpack<OwnContacts>(edited->value).json);
+  if (newer) person.contacts = newer->contacts;
   return person;
 }
 
@@ -192,12 +227,24 @@ bool store_contacts(FeatureContext& context, const std::string& user,
   // It must outrank the operator's list, even if that was applied on a peer with a fast clock.
   crdt::WallTime time = context.cluster_time();
   const auto config = context.copy_of(config_key_of(kPeopleKeys, user));
-  if (const crdt::Leaf* applied = config ? config->winner("value") : nullptr) {
+  if (!config) return false;
+  if (const crdt::Leaf* applied = config->winner("value")) {
     time = std::max(time, crdt::WallTime(std::chrono::microseconds(applied->rank.micros)));
   }
   return context.update(person_key(user), time, [&](crdt::Edit& edit) {
-    edit.write(kOwnContactsPath, json_text({{"contacts", to_json(contacts)}}));
+    edit.write(kOwnContactsPath, pack(OwnContacts{json_text({{"contacts", to_json(contacts)}}),
+                                                  listed_contacts(config_value(*config))}));
   });
+}
+
+void remove_replaced_contacts(FeatureContext& context, const std::string& user) {
+  const auto person = context.copy_of(person_key(user));
+  const crdt::Leaf* own = person ? person->winner(kOwnContactsPath) : nullptr;
+  if (own == nullptr) return;
+  const auto config = context.copy_of(config_key_of(kPeopleKeys, user));
+  if (!config || !is_replaced(*own, *config, config_value(*config))) return;
+  context.update(person_key(user), context.cluster_time(),
+                 [](crdt::Edit& edit) { edit.remove(kOwnContactsPath); });
 }
 
 crdt::Result<void> add_override(FeatureContext& context, const std::string& schedule,

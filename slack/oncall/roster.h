@@ -3,13 +3,14 @@
 // Operators own the shared keys below. What users change is stored apart from them, so that
 // applying the same file again does not undo it:
 //
-//   paging/person/<user>    contacts    JSON, like an entry of `people`
+//   paging/person/<user>    contacts    the user's own list, and the operator's that it replaced
 //                           left        a time, if Slack has deactivated the user
 //                           shift/<s>   the persona of the schedule, while the user is on call
 //   paging/schedule/<name>  o/<id>      an Override
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -62,6 +63,9 @@ class Roster {
   [[nodiscard]] std::optional<Policy> policy(const std::string& name);
   // `target` is a user, a policy or a schedule. Users and schedules get a policy of one step.
   [[nodiscard]] std::optional<Policy> policy_for(const std::string& target);
+  [[nodiscard]] std::set<std::string> people_to_notify(const PolicyStep& step, crdt::WallTime time);
+  // Whether any step of policy_for() has someone to notify now.
+  [[nodiscard]] bool reaches_anyone(const std::string& target);
 
   // The user's own list or the operator's, whichever was changed last.
   [[nodiscard]] Pageable person(const std::string& user);
@@ -88,6 +92,9 @@ class Roster {
 // An empty `emoji` ends it. Writes nothing if the value is there.
 void store_shift_persona(FeatureContext& context, const std::string& user,
                          const std::string& schedule, const std::string& emoji);
+
+// Deletes the user's own contacts if an operator has since changed theirs or removed the user.
+void remove_replaced_contacts(FeatureContext& context, const std::string& user);
 
 // These return false, or an error for the user, if the change could not be stored.
 

@@ -1,5 +1,6 @@
 #include "slack/paging/feature.h"
 
+#include <set>
 #include <utility>
 
 #include "crdt/base/deadline.h"
@@ -136,6 +137,9 @@ class PagingFeature final : public Feature {
       parts_->dispatcher.outboxes().receipt_stored(key);
     } else {
       needs_key_ = true;
+      if (key.starts_with(kPeopleConfigPrefix)) {
+        changed_people_.emplace(key.substr(kPeopleConfigPrefix.size()));
+      }
       if (key.starts_with(kScheduleConfigPrefix) || key.starts_with(kScheduleDocuments)) {
         parts_->handoffs.changed(std::string(key.substr(key.rfind('/') + 1)));
       }
@@ -157,6 +161,9 @@ class PagingFeature final : public Feature {
       works_from_ = now;
     }
     if (std::exchange(needs_key_, false)) ensure_ticket_key(context);
+    for (const std::string& user : std::exchange(changed_people_, {})) {
+      remove_replaced_contacts(context, user);
+    }
     std::optional<crdt::Instant> deadline = parts_->escalator.tick();
     keep_earliest(deadline, parts_->handoffs.tick());
     keep_earliest(deadline, parts_->dispatcher.outboxes().tick());
@@ -166,6 +173,7 @@ class PagingFeature final : public Feature {
  private:
   std::unique_ptr<PagingParts> parts_;
   std::optional<crdt::Instant> works_from_;
+  std::set<std::string> changed_people_;
   bool needs_key_ = false;
 };
 

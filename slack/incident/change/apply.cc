@@ -24,7 +24,11 @@ Situation situation_of(FeatureContext& context, ChannelId id, const Settings& se
       .settings = settings,
       .playbooks = [&context] { return read_playbooks(context); },
       .may_page =
-          [&context](const std::string& actor) { return oncall::Roster(context).admits(actor); }};
+          [&context](const std::string& actor) { return oncall::Roster(context).admits(actor); },
+      .reaches_anyone =
+          [&context](const std::string& name) {
+            return oncall::Roster(context).reaches_anyone(name);
+          }};
 }
 
 bool apply_command(Draft& draft, const Command& command, std::size_t index) {

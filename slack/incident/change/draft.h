@@ -37,6 +37,8 @@ struct Situation {
     return History();
   };
   std::function<bool(const std::string& actor)> may_page = [](const std::string&) { return true; };
+  // Whether any step of the policy or schedule has someone to notify now.
+  std::function<bool(const std::string& name)> reaches_anyone = [](const auto&) { return true; };
 };
 
 struct Offer {

@@ -5,6 +5,7 @@
 #include "slack/incident/change/page_changes.h"
 #include "slack/incident/change/task_commands.h"
 #include "slack/incident/model/incident.h"
+#include "slack/incident/vocabulary/alert_source.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/ascii.h"
@@ -59,7 +60,7 @@ void apply_playbook(Draft& draft, const Playbook& playbook) {
       }
     }
   }
-  ensure_paging(draft, playbook.page);
+  page_for_setting(draft, playbook.page);
 }
 
 // A playbook that a user has undone runs again only by name.
@@ -120,9 +121,10 @@ void change_field(Draft& draft, const FieldId& id, const std::string& value) {
   if (draft.activity().events.back().type == EventType::kResolved) record_follow_ups(draft);
   if (id.kind != FieldKind::kSeverity || draft.undoing()) return;
   apply_playbooks_of(draft, value);
-  if (const Severity* severity = find_severity(draft.settings(), value)) {
-    ensure_paging(draft, severity->page);
-  }
+  // Alerts page their severity's policy themselves, so that the page ends with them.
+  const Severity* severity = find_severity(draft.settings(), value);
+  if (severity != nullptr && !is_alert_source(draft.actor()))
+    page_for_setting(draft, severity->page);
 }
 
 bool ensure_declared(Draft& draft) {

@@ -58,12 +58,8 @@ std::string start_page(Draft& draft, const std::string& target, const std::strin
   return id;
 }
 
-void ensure_paging(Draft& draft, const std::string& target) {
-  if (target.empty() || draft.refusal() || !is_open_in(draft)) return;
-  const bool running = std::ranges::any_of(read_pages(draft.document()), [&](const Page& page) {
-    return page.start.target == target && page.escalating();
-  });
-  if (!running) start_page(draft, target, "");
+void page_for_setting(Draft& draft, const std::string& target) {
+  if (!target.empty() && !draft.refusal() && is_open_in(draft)) start_page(draft, target, "");
 }
 
 void run_page_command(Draft& draft, const StartPage& command) {
@@ -79,7 +75,12 @@ void run_page_command(Draft& draft, const StartPage& command) {
       kEscalatingPagesMax) {
     return draft.refuse({"Too many pages are running here. Acknowledge them first."});
   }
-  if (!command.name.empty()) start_page(draft, command.name, command.text);
+  if (!command.name.empty()) {
+    start_page(draft, command.name, command.text);
+    if (!draft.situation().reaches_anyone(command.name)) {
+      draft.tell("Nobody is on call for " + command.name + " right now. Page a person instead.");
+    }
+  }
   for (const std::string& user : command.users) {
     const auto id = require_user(draft, user);
     if (!id) return;

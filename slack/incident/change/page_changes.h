@@ -11,8 +11,8 @@ namespace slack::incident {
 
 // Returns the id of the new page. It derives from the draft's request and the target.
 std::string start_page(Draft& draft, const std::string& target, const std::string& text);
-// Starts a page unless one for this target is escalating.
-void ensure_paging(Draft& draft, const std::string& target);
+// For the `page` of a severity or a playbook, which may be empty. A closed incident pages nobody.
+void page_for_setting(Draft& draft, const std::string& target);
 
 void run_page_command(Draft& draft, const StartPage& command);
 

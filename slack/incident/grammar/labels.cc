@@ -110,7 +110,8 @@ struct Labeler {
     return "Run playbook " + playbook.name;
   }
   std::string operator()(const StartPage& page) const {
-    return "Page " + page.name + names_of(page.users);
+    const bool both = !page.name.empty() && !page.users.empty();
+    return "Page " + page.name + (both ? " and " : "") + names_of(page.users);
   }
   std::string operator()(const Acknowledge&) const { return "Acknowledge"; }
   std::string operator()(const OnCall& command) const {

@@ -97,7 +97,7 @@ Match read_arguments(Shape shape, const Call& call) {
     case Shape::kOnCall:
       return read_on_call(call);
     case Shape::kAcknowledge:
-      return without_arguments(call, "the this it all page pages alert incident", Acknowledge{});
+      return read_acknowledgement(call);
     case Shape::kReopen:
       return without_arguments(call, "the this incident", ReopenIncident{});
     case Shape::kUndo:
@@ -121,8 +121,9 @@ Match read_call(const Input& input, Tokens tokens, bool marked) {
   const bool colon = tokens.size() > 1 && tokens[1].kind == Kind::kColon;
   const Call call{input, verb, tokens.subspan(colon ? 2 : 1), marked || colon};
   // Punctuation joins the verb of "update, then restart" to a sentence.
-  if (!colon && !skip(call.arguments).empty() && call.arguments[0].raw == ",") return std::nullopt;
+  const bool joined = !colon && !skip(call.arguments).empty() && call.arguments[0].raw == ",";
   for (const Verb* found : verbs_called(help ? "help" : std::string_view(verb.key))) {
+    if (joined && found->shape != Shape::kAcknowledge) continue;
     if (Match match = read_arguments(found->shape, call)) return match;
   }
   return std::nullopt;
@@ -188,6 +189,7 @@ Match read_command(const Input& input, Tokens tokens) {
   if (Match match = numbered ? read_task_phrase(input, tokens, phrase) : std::nullopt) return match;
   Match match = read_introduced_call(input, tokens);
   if (!match) match = read_call(input, tokens, /*marked=*/false);
+  if (!match) match = read_on_call_question(input, tokens);
   if (!match) match = read_lead(input, tokens);
   if (!match) match = read_incident_words(input, tokens);
   if (match && is_change(match->command) && is_question(tokens) && tokens.size() <= 2 &&

@@ -15,15 +15,31 @@ std::string page_text(Tokens tokens) {
   return skip(tokens, "now").empty() ? "" : std::string(text_of(tokens));
 }
 
-StartPage page_of_users(Tokens tokens) {
+// Takes people and at most one of `names` off the front: "@ann, @bob and checkout".
+StartPage take_page_targets(Tokens& tokens, const std::vector<std::string>& names) {
   StartPage page;
-  for (Tokens next = tokens; !next.empty() && next[0].kind == Kind::kUser;
-       next = skip(tokens, "and")) {
-    if (std::ranges::count(page.users, next[0].key) == 0) page.users.push_back(next[0].key);
+  for (Tokens next = skip(tokens, "the"); !next.empty(); next = skip(tokens, "and the")) {
+    const Token& token = next[0];
+    // In "page @ann checkout is down", the name begins the text.
+    const bool may_be_name = page.name.empty() && (page.users.empty() || is(tokens[0], "and"));
+    if (token.kind == Kind::kUser) {
+      if (std::ranges::count(page.users, token.key) == 0) page.users.push_back(token.key);
+    } else if (may_be_name && token.kind == Kind::kWord &&
+               std::ranges::count(names, token.key) > 0) {
+      page.name = token.key;
+    } else {
+      break;
+    }
     tokens = next.subspan(1);
+    if (!tokens.empty() && tokens[0].kind == Kind::kColon) break;
   }
-  page.text = page_text(tokens);
   return page;
+}
+
+std::vector<std::string> pageable_names(const Input& input) {
+  auto [names, schedules] = input.vocabulary.on_call_names();
+  names.insert(names.end(), schedules.begin(), schedules.end());
+  return std::move(names);
 }
 
 Match ask_whom_to_page(const Call& call, const std::vector<std::string>& names) {
@@ -38,29 +54,46 @@ Match ask_whom_to_page(const Call& call, const std::vector<std::string>& names) 
 
 }  // namespace
 
+// A task in place of a page would wake nobody, so near misses get a question.
 Match read_page(const Call& call) {
-  if (StartPage page = page_of_users(call.arguments); !page.users.empty()) {
-    return Reading{std::move(page)};
-  }
-  const Tokens tokens = skip(call.arguments, "the");
-  auto [names, schedules] = call.input.vocabulary.on_call_names();
-  names.insert(names.end(), schedules.begin(), schedules.end());
-  if (names.empty()) return std::nullopt;
-  if (tokens.empty()) return ask_whom_to_page(call, names);
-  if (tokens[0].kind != Kind::kWord) return std::nullopt;
-  const std::string& word = tokens[0].key;
-  const Tokens rest = tokens.subspan(1);
-  const bool alone = skip(rest, "now team oncall on-call").empty();
-  const bool clear = alone || rest[0].kind == Kind::kColon;
-  if (std::ranges::count(names, word) > 0) {
-    const StartPage page{.name = word, .text = alone ? "" : page_text(rest)};
+  std::vector<std::string> names = pageable_names(call.input);
+  Tokens rest = call.arguments;
+  StartPage page = take_page_targets(rest, names);
+  const auto is_complete = [](Tokens tokens) {
+    return skip(tokens, "now team oncall on-call").empty();
+  };
+  if (!is_complete(rest)) page.text = page_text(rest);
+  if (!page.users.empty()) return Reading{std::move(page)};
+  if (!page.name.empty()) {
+    const bool clear = is_complete(rest) || rest[0].kind == Kind::kColon;
     return clear ? Reading{page} : ask_or_add(call.input, {page});
   }
-  // A task in place of a page would wake nobody.
-  if (!has_word("oncall on-call", word)) {
-    std::erase_if(names, [&](const std::string& name) { return !one_edit_apart(word, name); });
+  if (names.empty()) return std::nullopt;
+  rest = skip(rest, "the");
+  if (rest.empty()) return ask_whom_to_page(call, names);
+  if (rest[0].kind != Kind::kWord) return std::nullopt;
+  const bool alone = is_complete(rest.subspan(1));
+  if (!alone && rest[1].kind != Kind::kColon) return std::nullopt;
+  const auto is_near = [&](const std::string& name) { return one_edit_apart(rest[0].key, name); };
+  const auto others = std::stable_partition(names.begin(), names.end(), is_near);
+  const bool likely = alone || others != names.begin() || is(rest[0], "oncall on-call");
+  return likely ? ask_whom_to_page(call, names) : std::nullopt;
+}
+
+Match read_acknowledgement(const Call& call) {
+  if (skip(call.arguments, "the this it all page pages alert incident").empty()) {
+    return Reading{Acknowledge{}};
   }
-  return clear && !names.empty() ? ask_whom_to_page(call, names) : std::nullopt;
+  if (pageable_names(call.input).empty()) return std::nullopt;
+  return ask_or_add(call.input, {Acknowledge{}}, "Do you want to acknowledge the page?");
+}
+
+Match read_on_call_question(const Input& input, Tokens tokens) {
+  tokens = skip(tokens, "who who's whos is");
+  const bool apart = tokens.size() > 1 && is(tokens[0], "on") && is(tokens[1], "call");
+  if (!apart && (tokens.empty() || !is(tokens[0], "oncall on-call"))) return std::nullopt;
+  const bool complete = skip(tokens.subspan(apart ? 2 : 1), "right now today").empty();
+  return complete && !pageable_names(input).empty() ? Match(Reading{OnCall{}}) : std::nullopt;
 }
 
 Match read_on_call(const Call& call) {
@@ -87,7 +120,11 @@ Match read_on_call(const Call& call) {
   if ((tokens.empty() || command.duration.count() > 0) && (command.user || !gives)) {
     return Reading{std::move(command)};
   }
-  if (!gives && !command.user) return std::nullopt;
+  if (!gives && !command.user) {
+    if (schedules.empty() || !skip(tokens.subspan(1)).empty()) return std::nullopt;
+    return ask_or_add(call.input, {OnCall{}},
+                      "There is no schedule " + in_quotes(tokens[0].raw) + '.');
+  }
   return ask_or_add(
       call.input, {OnCall{}, Help{"oncall"}},
       "I can't tell which shift that is. Try `oncall take NAME 2h` or `oncall give NAME @ann`.");

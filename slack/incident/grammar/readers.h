@@ -39,7 +39,10 @@ struct Call {
 // --- paging_readers.cc ---
 
 [[nodiscard]] Match read_page(const Call& call);
+[[nodiscard]] Match read_acknowledgement(const Call& call);
 [[nodiscard]] Match read_on_call(const Call& call);
+// Reads "who is on call".
+[[nodiscard]] Match read_on_call_question(const Input& input, Tokens tokens);
 
 // --- declaration.cc ---
 

@@ -161,7 +161,7 @@ struct CommandWriter {
   }
 
   std::string operator()(const StartPage& page) const {
-    return "page" + (page.name.empty() ? written_users(page.users) : ' ' + page.name) +
+    return "page" + (page.name.empty() ? "" : ' ' + page.name) + written_users(page.users) +
            (page.text.empty() ? "" : ": " + page.text);
   }
 

@@ -40,7 +40,8 @@ class PageReader {
     for (auto& [number, step] : steps_) {
       if (number == page_.steps.size()) page_.steps.push_back(std::move(step));
     }
-    page_.stopped |= !alerts_.empty() && std::ranges::includes(ended_, alerts_);
+    page_.has_alerts = !alerts_.empty();
+    page_.stopped |= page_.has_alerts && std::ranges::includes(ended_, alerts_);
     return std::move(page_);
   }
 

@@ -81,6 +81,7 @@ struct Page {
   std::map<std::string, PageOutcome> sent;  // By route.
   std::map<std::string, PageOutcome> failed;
   std::vector<Acknowledgement> acknowledgements;  // The earliest first.
+  bool has_alerts = false;
   bool exhausted = false;
   bool stopped = false;  // The incident was closed, or all of the page's alerts have ended.
 

@@ -10,7 +10,7 @@ namespace {
 using crdt::ByteReader;
 using crdt::ByteWriter;
 
-enum Form : std::uint8_t { kEntry = 1, kDetail = 2 };
+enum RecordForm : std::uint8_t { kEntry = 1, kDetail = 2 };
 
 constexpr std::size_t kUsualBytes = 192;  // Of either, for a change to one field.
 

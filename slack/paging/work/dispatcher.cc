@@ -131,7 +131,9 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   transmit(context_, queued.id, recipient, bundle.pages,
            [this, bundle, recipient, on_answer = std::move(on_answer)](const SendResult& result) {
              record(bundle, recipient, result);
-             on_answer(answer_of(result));
+             work::Answer answer = answer_of(result);
+             if (result.permanent) answer.error += " (for " + recipient.user + ')';
+             on_answer(answer);
            });
   return {};
 }

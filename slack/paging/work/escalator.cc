@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "slack/incident/model/audience.h"
-#include "slack/incident/vocabulary/alert_source.h"
 #include "slack/paging/work/steps.h"
 #include "slack/paging/work/transmit.h"
 
@@ -198,11 +197,9 @@ void Escalator::time_out_acknowledgement(const Turn& turn) {
   const Page& page = turn.page;
   const auto timeout = turn.roster.policy(page.start.target).value_or(Policy()).ack_timeout;
   if (!timeout) return;
-  // Later alerts can join a page only if it is in the name of an alert source.
-  const std::string actor =
-      is_alert_source(page.start.by) ? page.start.by : std::string(kPagerActor);
   change_at(turn, steady_time_of(page.acknowledgements.back().at + *timeout),
-            page_path(page.id, "again"), actor, [&](Draft& draft) { page_again(draft, page); });
+            page_path(page.id, "again"), kPagerActor,
+            [&](Draft& draft) { page_again(draft, page); });
 }
 
 }  // namespace slack::paging

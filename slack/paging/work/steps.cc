@@ -31,16 +31,6 @@ std::optional<crdt::WallTime> all_routes_failed_at(const Page& page, Roster& ros
   return latest;
 }
 
-std::set<std::string> people_to_notify(const PolicyStep& step, Roster& roster,
-                                       crdt::WallTime time) {
-  std::set<std::string> people(step.people.begin(), step.people.end());
-  for (const std::string& schedule : step.schedules) people.insert(roster.on_call(schedule, time));
-  std::erase_if(people, [&](const std::string& user) {
-    return user.empty() || roster.contacts(user).empty();
-  });
-  return people;
-}
-
 // The last step of a round in which nobody could be notified waits, so that a repetition can find
 // someone.
 bool ends_empty_round(const Page& page, const Policy& policy) {
@@ -83,7 +73,7 @@ void begin_next_step(Draft& draft, const Page& page, const Policy& policy, Roste
     return record_for_page(draft, page, EventType::kPageUnanswered);
   }
   const PolicyStep& step = policy.steps[number % policy.steps.size()];
-  const std::set<std::string> people = people_to_notify(step, roster, time);
+  const std::set<std::string> people = roster.people_to_notify(step, time);
   if (roster.incomplete() && people.empty()) return;
   const bool waits = !people.empty() || ends_empty_round(page, policy);
   const auto wait = static_cast<std::uint32_t>(waits ? step.wait.count() : 0);

@@ -166,6 +166,31 @@ TEST(PageContacts, APersonEditsAndTestsOnlyTheirOwn) {
   EXPECT_EQ(team.write("POST", "/people/U3/test-page", {})["results"][0]["slack"], true);
 }
 
+TEST(PageContacts, OwnOnesLastUntilTheFileChangesThemOrRemovesThePerson) {
+  Pager team;
+  const auto edit = [&] {
+    team.write("PUT", "/people/U2/contacts", json::parse(R"({"contacts": [{"ntfy": "own"}]})"));
+  };
+  const auto contacts_after = [&](const char* entry) {
+    team.apply({{"people", {{"U2", json::parse(entry)}}}});
+    team.wait(1s);
+    return team.read("/people/U2/contacts", {.peer = 1})["contacts"].dump();
+  };
+  edit();
+  EXPECT_THAT(
+      contacts_after(R"({"contacts": [{"ntfy": "bob"}], "deactivated": "2040-01-01T00:00:00Z"})"),
+      HasSubstr("own"));
+  EXPECT_THAT(contacts_after(R"({"contacts": [{"ntfy": "new"}]})"), HasSubstr("new"));
+  EXPECT_THAT(contacts_after(R"({"contacts": [{"ntfy": "bob"}]})"), HasSubstr("bob"));
+  edit();
+  EXPECT_EQ(contacts_after("null"), "[]");
+  EXPECT_THAT(contacts_after(R"({"contacts": [{"ntfy": "bob"}]})"), HasSubstr("bob"));
+  EXPECT_THAT(
+      team.call("POST", "//apply", R"({"people": {"U2": {"contacts": [{"sms": 5005550001}]}}})")
+          .reply.body,
+      HasSubstr("country code"));
+}
+
 TEST(PageContacts, ReachNoReaderEventOrLog) {
   Pager team(ann_has(R"([{"ntfy": "secret-topic"}, {"sms": "+15005550009"}])"));
   const std::string incident = team.fire();

@@ -154,6 +154,26 @@ TEST(Escalation, PageLoadsSlowlyStaysATask) {
   EXPECT_THAT(team.received(), IsEmpty());
 }
 
+TEST(Escalation, ANearMissOfACommandGetsAQuestionAndAddsNoTask) {
+  Pager team({{"schedules", {{"primary", {{"layers", json::array()}}}}}});
+  team.ir("declare Checkout is down");
+  for (const char* text : {"page ann", "page payments", "page bob please", "page chekout: help"}) {
+    EXPECT_THAT(team.ir(text), HasSubstr("Whom should I page?")) << text;
+  }
+  for (const char* text : {"ack, looking", "ack 1234"}) {
+    EXPECT_THAT(team.ir(text), HasSubstr("Do you want to acknowledge")) << text;
+  }
+  for (const char* text : {"on call", "who is on call?", "who's oncall"}) {
+    EXPECT_THAT(team.ir(text), HasSubstr("primary")) << text;
+  }
+  EXPECT_THAT(team.ir("oncall primray"), HasSubstr("There is no schedule"));
+  EXPECT_THAT(team.ir("page primary"), HasSubstr("Nobody is on call for primary"));
+  EXPECT_THAT(team.read("/incidents/T1/C1/tasks")["tasks"], IsEmpty());
+  team.ir("page <@U2|bob> and checkout");
+  team.wait(1s);
+  EXPECT_THAT(team.received(), UnorderedElementsAre("ntfy ann", "ntfy bob"));
+}
+
 TEST(Escalation, BundlesThePagesOfAStormAndCapsTexts) {
   Pager team(json::parse(R"({
     "people": {"U1": {"contacts": [{"ntfy": "ann"}, {"sms": "+15005550001"}]}},

@@ -58,6 +58,14 @@ TEST(PageFailover, AWrongAddressIsGivenUpAndDelaysNobodyElse) {
   EXPECT_EQ(team.only().mentions("could not page <@U1> by sms: HTTP 400, error 21614"), 1);
 }
 
+TEST(PageFailover, TheWarningAboutARefusalNamesTheRecipient) {
+  Pager team(json::parse(R"({"people": {"U1": {"contacts": [{"sms": "+15005550009"}]}}})"));
+  team.fire();
+  team.wait(5s);
+  EXPECT_THAT(team.read("/on-call/warnings").dump(),
+              AllOf(HasSubstr("error 21614 (for U1)"), Not(HasSubstr("5550009"))));
+}
+
 TEST(PageFailover, BothSidesOfAPartitionPageAndEitherSidesAnswerEndsIt) {
   Pager team({{"policies", {{"checkout", {{"repeat", 5}}}}}});
   team.fire();

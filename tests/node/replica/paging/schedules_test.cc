@@ -60,6 +60,18 @@ TEST(Schedules, RefuseWhatCannotWorkAndWarnOfTheRest) {
   EXPECT_EQ(team.read("/policies")["policies"][0]["steps"][1]["people"][0], "U2");
 }
 
+TEST(Schedules, WarnWhenLinksLeadToTheAdminListener) {
+  alerts::Desk team([](slack::AppSettings& app) {
+    app.public_url.clear();
+    app.console_url = "http://127.0.0.1:8081";
+  });
+  json file = kPrimary;
+  file["people"]["U1"]["contacts"] = json::parse(R"([{"ntfy": "ann"}])");
+  EXPECT_THAT(team.write("POST", "//apply", file)["warnings"].dump(),
+              HasSubstr("lead to http://127.0.0.1:8081"));
+  EXPECT_THAT(Pager().read("/on-call/warnings").dump(), Not(HasSubstr("no-public-url")));
+}
+
 TEST(Schedules, TheNewestOverrideWinsAndTheOlderOneResumes) {
   Pager team(kPrimary);
   const auto in = [&](std::chrono::hours time) { return slack::timestamp_text(team.now() + time); };

@@ -1,0 +1,104 @@
+// When an alert joins a page, and when it starts another.
+#include "tests/node/replica/paging/pager.h"
+
+namespace tests::paging {
+namespace {
+
+const json kCriticalLabel{{"severity", "critical"}};
+const json kWarningLabel{{"severity", "warning"}};
+const json kPagingSeverity = json::parse(R"({
+  "settings": {"severities": [{"name": "1", "label": "SEV1", "page": "checkout"},
+                              {"name": "2", "label": "SEV2"}, {"name": "3", "label": "SEV3"}]},
+  "alerts": {"rules": [{"match": {"severity": "critical"}, "severity": "1"},
+                       {"match": {"severity": "warning"}, "severity": "3", "page": "checkout"}]}})");
+
+TEST(AlertPages, AnAlertJoinsOnlyAPageThatHasAStepToCome) {
+  Pager team;
+  std::vector<json> firing;
+  const auto add_alert = [&](const char* instance) {
+    firing.push_back(team.alert(instance, kCriticalLabel));
+    team.deliver(firing);
+    team.wait(40s);
+  };
+  add_alert("web1");
+  add_alert("web2");
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob"));
+  add_alert("web3");
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy bob", "ntfy ann"));
+  EXPECT_THAT(team.last("ntfy").fields.value("message", ""), HasSubstr("web3"));
+}
+
+TEST(AlertPages, ASeveritysPageFollowsItsAlerts) {
+  Pager team(kPagingSeverity);
+  const json first = team.alert("web1", kCriticalLabel);
+  team.deliver({first});
+  team.wait(1s);
+  team.open("POST", team.last("ntfy").link());
+  const json second = team.alert("web2", kCriticalLabel);
+  team.deliver({first, second});
+  team.wait(1s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann"));
+  team.deliver({first, team.ended(second)});
+  team.wait(2min);
+  EXPECT_THAT(team.received(), SizeIs(2));
+  const json body{{"groupKey", "other"}, {"alerts", json::array({first})}};
+  EXPECT_EQ(team.write("POST", "/alert-rules/test", body)["alerts"][0]["page"], "checkout");
+}
+
+TEST(AlertPages, TheEndOfAWarningDoesNotStopThePageOfAnotherCause) {
+  for (const bool typed : {false, true}) {
+    SCOPED_TRACE(typed);
+    Pager team(kPagingSeverity);
+    const json warning = team.alert("web1", kWarningLabel);
+    std::vector<json> alerts{warning};
+    team.deliver(alerts);
+    team.wait(5s);
+    if (typed) {
+      team.command("sev 1");
+    } else {
+      alerts.push_back(team.alert("web2", kCriticalLabel));
+      team.deliver(alerts);
+    }
+    team.wait(1s);
+    EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann"));
+    alerts.front() = team.ended(warning);
+    team.deliver(alerts);
+    team.wait(1min);
+    EXPECT_THAT(team.received(), ElementsAre("ntfy ann", "ntfy ann", "ntfy bob"));
+  }
+}
+
+TEST(AlertPages, ANewAlertPagesOnceWhenTheTimelineIsFull) {
+  Pager team;
+  std::vector<json> firing;
+  firing.reserve(56);
+  for (int i = 0; i < 55; ++i) firing.push_back(team.alert(std::to_string(i), kCriticalLabel));
+  for (std::size_t pages = 1; pages <= 2; ++pages) {
+    team.deliver(firing);
+    team.wait(2s);
+    team.open("POST", team.last("ntfy").link());
+    team.wait(5s);
+    team.deliver(firing, 1);
+    team.wait(2s);
+    EXPECT_THAT(team.received(), SizeIs(pages));
+    firing.push_back(team.alert("late", kCriticalLabel));
+  }
+}
+
+TEST(AlertPages, AnAlertPagesWhenItJoinsAGroupInAStormsSummary) {
+  Pager team(json::parse(R"({"alerts": {"storm": {"max_incidents": 1, "minutes": 10},
+      "rules": [{"match": {"team": "shop"}, "page": "checkout"}]}})"));
+  const json quiet = team.alert("web1", kWarningLabel);
+  const json paging = team.alert("web2", {{"severity", "warning"}, {"team", "shop"}});
+  team.deliver({quiet}, 0, "a");
+  EXPECT_EQ(team.deliver({quiet}, 0, "b"), "capped");
+  for (int delivery = 0; delivery < 2; ++delivery) {
+    team.deliver({quiet, paging}, 0, "b");
+    team.wait(2s);
+    ASSERT_THAT(team.received(), ElementsAre("ntfy ann"));
+    team.open("POST", team.last("ntfy").link());
+  }
+}
+
+}  // namespace
+}  // namespace tests::paging
