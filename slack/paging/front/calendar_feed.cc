@@ -57,8 +57,8 @@ std::string shift_events(const OnCallRequest& call, const std::string& name,
               calendar_line("UID", to_string(crdt::request_id_of({name, shift.person, start})));
     events += calendar_line("DTSTAMP", calendar_time(today)) + calendar_line("DTSTART", start);
     events += calendar_line("DTEND", calendar_time(shift.end));
-    events +=
-        calendar_line("SUMMARY", (only.empty() ? who + " on call for " : "On call for ") + name);
+    std::string summary = only.empty() ? who + " on call for " : "On call for ";
+    events += calendar_line("SUMMARY", summary.append(name));
     events += "TRANSP:TRANSPARENT\r\nEND:VEVENT\r\n";
   }
   return events;

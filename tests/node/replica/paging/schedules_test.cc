@@ -17,7 +17,7 @@ const json kPrimary = json::parse(R"({"schedules": {"primary": {"zone": "Europe/
 json with_user_ids(const std::string& line) {
   std::string text = line;
   for (const std::string name : {"ann", "bob", "cy", "dee", "eve", "fay", "gus"}) {
-    std::string id = "\"U0" + name + '"';
+    std::string id = std::string("\"U0").append(name) + '"';
     std::ranges::transform(id, id.begin(),
                            [](char c) { return static_cast<char>(std::toupper(c)); });
     text = std::regex_replace(text, std::regex('"' + name + '"'), id);
