@@ -21,6 +21,10 @@ void Dialer::add(Instant now, const PublicKey& key) {
   states_.emplace(key, std::move(state));
 }
 
+void Dialer::dial_now(Instant now, const PublicKey& key) {
+  if (const auto found = states_.find(key); found != states_.end()) found->second.dial_at = now;
+}
+
 void Dialer::on_address_changed(Instant now, const RemotePeer& peer) {
   State& state = states_.at(peer.key());
   state.dialling = false;  // The result of a dial to the old address no longer matters.

@@ -32,6 +32,8 @@ class Dialer {
   // Every entry of the peer table must be added here too.
   void add(crdt::Instant now, const PublicKey& key);
   void remove(const PublicKey& key) { states_.erase(key); }
+  // Does not wait for the other side to dial.
+  void dial_now(crdt::Instant now, const PublicKey& key);
   void on_address_changed(crdt::Instant now, const RemotePeer& peer);
   void on_neighbors_changed(crdt::Instant now, const std::vector<PublicKey>& added,
                             const std::vector<PublicKey>& dropped);

@@ -92,7 +92,11 @@ void Peer::link_bytes(Instant now, LinkId id, crdt::BytesView bytes) {
 
 void Peer::link_closed(Instant now, LinkId link, const std::string& reason) {
   parts_->joins.on_closed(link);
+  const bool removed = parts_->replicator.removal().committed_on(link);
+  const PublicKey key = removed ? parts_->links.at(link).key() : PublicKey();
   parts_->supervisor.on_closed(now, link, reason);
+  // A reset can have discarded its confirmation. It repeats that, but no longer dials.
+  if (removed) parts_->dialer.dial_now(now, key);
 }
 
 void Peer::dial_failed(Instant now, const std::string& address, const std::string& reason) {

@@ -24,6 +24,10 @@ class RemovalRequest {
   // Ignores the steps that are meant for a Departure.
   void on_message(Link& link, const Removal& message);
   void on_closed(LinkId link);
+  // Whether the peer at the other end of `link` has been sent its removal.
+  [[nodiscard]] bool committed_on(LinkId link) const {
+    return link_ == link && progress_.committed;
+  }
 
  private:
   LinkTable& links_;

@@ -49,6 +49,20 @@ TEST_F(PeerRemoval, WaitsForAChangeThatThePeerOnlyRelays) {
   EXPECT_TRUE(removed(1, 0));
 }
 
+// Only one peer of a pair dials first, so both directions are needed.
+class PeerRemovalBy : public PeerRemoval, public testing::WithParamInterface<std::size_t> {};
+
+TEST_P(PeerRemovalBy, AsksAtOnceForAConfirmationThatWasLost) {
+  const std::size_t leaving = 1 - GetParam();
+  mesh.isolate(2);
+  start(leaving, GetParam());
+  deliver_until([&] { return removed(leaving, leaving); });
+  mesh.pass(std::chrono::seconds(2));
+  EXPECT_TRUE(removed(leaving, GetParam()));
+}
+
+INSTANTIATE_TEST_SUITE_P(EitherPeer, PeerRemovalBy, testing::Values(0, 1));
+
 TEST_F(PeerRemoval, WaitsForAWriteMadeJustBeforeTheCommit) {
   start(1, 0);
   deliver_until([&] { return mesh.peer(0).removal_progress().committed; });
