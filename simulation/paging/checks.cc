@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <exception>
 
+#include "crdt/repository/repository.h"
 #include "simulation/plan/plan.h"
 #include "slack/incident/model/pages.h"
 #include "slack/incident/vocabulary/channel_key.h"

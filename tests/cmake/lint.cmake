@@ -98,8 +98,19 @@ add_custom_target(tidy DEPENDS ${tidy_stamps})
 add_dependencies(tidy schemas)
 
 # The tests are built with clang, so product_syntax checks that the package's compiler accepts the
-# product too.
-list(FILTER tidy_files EXCLUDE REGEX "/tidy/tests/")
-muster_lint_target(product_syntax ${tidy_files})
+# product too. Like the package, it compiles one folder at a time: a larger unit hides missing
+# includes.
+list(FILTER sources EXCLUDE REGEX "^tests/")
+foreach(source ${sources})
+  get_filename_component(folder ${source} DIRECTORY)
+  list(APPEND syntax_folders ${folder})
+  string(APPEND syntax_text_${folder} "#include \"${source}\"\n")
+endforeach()
+list(REMOVE_DUPLICATES syntax_folders)
+foreach(folder ${syntax_folders})
+  set(file ${CMAKE_BINARY_DIR}/syntax/${folder}.cc)
+  file(CONFIGURE OUTPUT ${file} CONTENT "${syntax_text_${folder}}")
+  list(APPEND syntax_files ${file})
+endforeach()
+muster_lint_target(product_syntax ${syntax_files})
 target_compile_options(product_syntax PRIVATE -fsyntax-only)
-set_target_properties(product_syntax PROPERTIES EXPORT_COMPILE_COMMANDS OFF)  # Or tidy runs twice.

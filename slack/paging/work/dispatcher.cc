@@ -7,6 +7,7 @@
 #include "crdt/base/planted.h"
 #include "slack/oncall/roster.h"
 #include "slack/paging/work/transmit.h"
+#include "slack/work/queue.h"
 
 namespace slack::paging {
 namespace {

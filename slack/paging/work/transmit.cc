@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/inbound/slash_command.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/view/message_builder.h"
 #include "slack/incident/view/phrases.h"

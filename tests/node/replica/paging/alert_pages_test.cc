@@ -9,8 +9,9 @@ const json kWarningLabel{{"severity", "warning"}};
 const json kPagingSeverity = json::parse(R"({
   "settings": {"severities": [{"name": "1", "label": "SEV1", "page": "checkout"},
                               {"name": "2", "label": "SEV2"}, {"name": "3", "label": "SEV3"}]},
-  "alerts": {"rules": [{"match": {"severity": "critical"}, "severity": "1"},
-                       {"match": {"severity": "warning"}, "severity": "3", "page": "checkout"}]}})");
+  "alerts": {"rules": [
+    {"match": {"severity": "critical"}, "severity": "1"},
+    {"match": {"severity": "warning"}, "severity": "3", "page": "checkout"}]}})");
 
 TEST(AlertPages, AnAlertJoinsOnlyAPageThatHasAStepToCome) {
   Pager team;

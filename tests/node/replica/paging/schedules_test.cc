@@ -20,7 +20,8 @@ json with_user_ids(const std::string& line) {
     std::string id = std::string("\"U0").append(name) + '"';
     std::ranges::transform(id, id.begin(),
                            [](char c) { return static_cast<char>(std::toupper(c)); });
-    text = std::regex_replace(text, std::regex('"' + name + '"'), id);
+    const std::regex quoted(std::string("\"").append(name) + '"');
+    text = std::regex_replace(text, quoted, id);
   }
   return json::parse(text);
 }
