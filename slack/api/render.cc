@@ -32,14 +32,7 @@ NameOf Renderer::names_in(const IncidentSummary& summary) {
 }
 
 std::string Renderer::text(std::string_view markup) {
-  std::string plain;
-  for (;;) {
-    const std::size_t end = markup.find('\n');
-    plain += to_named_text(markup.substr(0, end), std::ref(names_));
-    if (end == std::string_view::npos) return plain;
-    plain += '\n';
-    markup.remove_prefix(end + 1);
-  }
+  return to_named_lines(markup, std::ref(names_));
 }
 
 nlohmann::json Renderer::person(std::string_view id) {

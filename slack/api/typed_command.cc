@@ -21,7 +21,7 @@ std::string why_not_runnable(const Command& command) {
   const auto* show = std::get_if<Show>(&command);
   const bool elsewhere =
       (declare != nullptr && declare->place != Place::kHere) ||
-      (show != nullptr && (show->report == Report::kHealth || show->report == Report::kWebLink)) ||
+      (show != nullptr && (show->report >= Report::kHealth)) ||
       std::holds_alternative<Export>(command) || std::holds_alternative<ShowPast>(command) ||
       std::holds_alternative<ShowStats>(command) || std::holds_alternative<OpenForm>(command);
   return elsewhere ? "This command works only in Slack." : "";

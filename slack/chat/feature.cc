@@ -57,7 +57,7 @@ class IncidentFeature final : public Feature {
     if (const auto* command = std::get_if<SlashCommand>(&request)) {
       prepare_channel(context, *command, key);
       Session session(*services_, *command, key);
-      return run_text(session, command->text);
+      return run_text(session, command->text, Source::kSlashCommand);
     }
     if (const auto* callback = std::get_if<EventCallback>(&request)) {
       const ChannelEvent event = read_channel_event(*callback).value();

@@ -30,7 +30,7 @@ DecodedCall decode_form_call(std::string_view body) {
       "channel channel_id client_id client_secret code cursor exclude_archived external_id "
       "filename force grant_type hash include_all_metadata inclusive initial_comment is_private "
       "latest length limit name oldest profile redirect_uri refresh_token return_im team_id text "
-      "thread_ts timestamp trigger_id ts types user user_id users value view view_id";
+      "thread_ts timestamp topic trigger_id ts types user user_id users value view view_id";
   for (const std::string& name : split_list(kTextArguments, " ")) {
     if (!form->at(name).empty()) decoded.arguments[name] = to_valid_utf8(form->at(name));
   }

@@ -70,8 +70,10 @@ crdt::RequestId message_request_id(std::string_view channel, std::string_view ts
 }
 
 UserMessage read_message(const json& message) {
+  std::string app = message.contains("bot_id") ? string_at(message, "username") : "";
+  if (app.empty()) app = string_at(child(message, "bot_profile"), "name");
   return {string_at(message, "ts"), string_at(message, "user"), message_text(message),
-          string_at(message, "thread_ts")};
+          string_at(message, "thread_ts"), std::move(app)};
 }
 
 Request parse_event(std::string_view body, crdt::WallTime signed_at) {

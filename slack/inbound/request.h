@@ -78,6 +78,7 @@ struct UserMessage {
   std::string user;
   std::string text;         // In Slack's markup.
   std::string thread_ts{};  // Set if the message is in a thread.
+  std::string app{};        // The name of the app that posted it. Plain text.
 };
 
 // An entry of a message's menu, or of the global menu. A global shortcut has no channel or message.

@@ -35,6 +35,8 @@ void write_report(MessageBuilder& out, Draft& draft, Report report, std::string_
     write_playbooks(out, situation.playbooks(), situation.settings);
   } else if (report == Report::kSettings) {
     write_settings(out, situation.settings, situation.id.installation);
+  } else if (report == Report::kIncidents) {
+    draft.refuse({"This peer has no bot token, so it cannot tell which incidents you may see."});
   } else {
     write_overview(out, draft, command_name);
   }
@@ -72,9 +74,19 @@ bool write_answer(MessageBuilder& out, Draft& draft, const Command& command,
 
 Vocabulary vocabulary_of(const SlashCommand& sender, const Settings& settings,
                          const crdt::Document& document) {
-  return {settings.statuses, settings.severities, sender.command, [&document](const TaskRef& ref) {
-            return !read_tasks_called(document, {&ref, 1}).find(ref).empty();
-          }};
+  Vocabulary vocabulary{settings.statuses, settings.severities, sender.command};
+  vocabulary.has_task = [&document](const TaskRef& ref) {
+    return !read_tasks_called(document, {&ref, 1}).find(ref).empty();
+  };
+  vocabulary.open_tasks = [&document, &settings] {
+    std::vector<OpenTask> open;
+    for (const Task& task : read_tasks(document).tasks) {
+      const auto ref = task.open(settings.statuses) ? parse_ref(task.label()) : std::nullopt;
+      if (ref) open.push_back({*ref, task.markup()});
+    }
+    return open;
+  };
+  return vocabulary;
 }
 
 Outcome change_outcome(const SlashCommand& sender, const Situation& situation, crdt::Edit edit,

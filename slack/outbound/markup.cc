@@ -273,6 +273,32 @@ void append_markdown_link(std::string& out, const Piece& link) {
   out += ')';
 }
 
+std::string markdown_line(std::string_view markup, const NameOf& name_of) {
+  std::string out;
+  while (!markup.empty()) {
+    const Piece piece = take_piece(markup);
+    if (piece.kind == Piece::Kind::kLink) {
+      append_markdown_link(out, piece);
+    } else {
+      append_markdown_text(out, named_text(piece, name_of));
+    }
+  }
+  out.erase(out.find_last_not_of(' ') + 1);  // Two trailing spaces would be a line break.
+  return out;
+}
+
+std::string convert_lines(std::string_view markup, const NameOf& name_of,
+                          std::string (*convert)(std::string_view, const NameOf&),
+                          std::string_view line_break) {
+  std::string out;
+  for (;; out += line_break) {
+    const std::size_t end = markup.find('\n');
+    out += convert(markup.substr(0, end), name_of);
+    if (end == std::string_view::npos) return out;
+    markup.remove_prefix(end + 1);
+  }
+}
+
 }  // namespace
 }  // namespace markup_detail
 
@@ -341,18 +367,11 @@ std::string shorten(std::string_view markup, std::size_t shown_max, std::size_t 
 }
 
 std::string to_markdown(std::string_view markup, const NameOf& name_of) {
-  using namespace markup_detail;
-  std::string out;
-  while (!markup.empty()) {
-    const Piece piece = take_piece(markup);
-    if (piece.kind == Piece::Kind::kLink) {
-      append_markdown_link(out, piece);
-    } else {
-      append_markdown_text(out, named_text(piece, name_of));
-    }
-  }
-  out.erase(out.find_last_not_of(' ') + 1);  // Two trailing spaces would be a line break.
-  return out;
+  return markup_detail::convert_lines(markup, name_of, markup_detail::markdown_line, "<br>");
+}
+
+std::string to_named_lines(std::string_view markup, const NameOf& name_of) {
+  return markup_detail::convert_lines(markup, name_of, to_named_text, "\n");
 }
 
 std::string to_named_text(std::string_view markup, const NameOf& name_of) {

@@ -36,10 +36,12 @@ using NameOf = std::function<std::string(std::string_view id)>;
                                   std::size_t chars_max);
 
 // Returns one line of CommonMark (also safe in a table cell) that shows the same text. Links work,
-// mentions become names, and no other character acts as Markdown or HTML.
+// mentions become names, line breaks become <br>, and no other character acts as Markdown or HTML.
 [[nodiscard]] std::string to_markdown(std::string_view markup, const NameOf& name_of);
 
 // Like plain_text(), but mentions become names.
 [[nodiscard]] std::string to_named_text(std::string_view markup, const NameOf& name_of);
+// The same, but it keeps line breaks.
+[[nodiscard]] std::string to_named_lines(std::string_view markup, const NameOf& name_of);
 
 }  // namespace slack

@@ -45,6 +45,8 @@ ApiVerdict classify_error(std::string_view error) {
   static const std::map<std::string_view, ApiVerdict> kVerdicts = {
       {"already_pinned", kDone},
       {"already_in_channel", kDone},
+      {"already_reacted", kDone},
+      {"no_reaction", kDone},
       {"no_pin", kDone},
       {"not_pinned", kDone},
       {"internal_error", kUnknown},
@@ -70,10 +72,11 @@ ApiVerdict classify_error(std::string_view error) {
 }
 
 std::string post_arguments(std::string_view channel, const MessageText& text,
-                           std::string_view effect) {
+                           std::string_view effect, std::string_view thread) {
   std::string out;
   JsonWriter json(out);
   json.begin_object().field("channel", channel);
+  if (!thread.empty()) json.field("thread_ts", thread);
   write_text(json, text);
   json.key("metadata").begin_object().field("event_type", kEffectType).key("event_payload");
   json.begin_object().field("id", effect).end_object().end_object();
@@ -136,10 +139,11 @@ std::string pin_arguments(std::string_view channel, std::string_view ts) {
 }
 
 std::string history_arguments(std::string_view channel, crdt::WallTime oldest,
-                              std::string_view cursor) {
+                              std::string_view cursor, std::string_view thread) {
   std::string out;
   JsonWriter json(out);
   json.begin_object().field("channel", channel);
+  if (!thread.empty()) json.field("ts", thread);
   json.field("oldest", ts_of(oldest));
   json.key("inclusive").boolean(true).key("include_all_metadata").boolean(true);
   json.key("limit").number(kPageMessages);

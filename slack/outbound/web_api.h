@@ -24,6 +24,8 @@ inline constexpr std::string_view kDeleteMessage = "chat.delete";
 inline constexpr std::string_view kAddPin = "pins.add";
 inline constexpr std::string_view kRemovePin = "pins.remove";
 inline constexpr std::string_view kReadHistory = "conversations.history";
+inline constexpr std::string_view kReadThread = "conversations.replies";
+inline constexpr std::string_view kSetTopic = "conversations.setTopic";
 inline constexpr std::string_view kTestAuth = "auth.test";
 inline constexpr std::string_view kOAuthAccess = "oauth.v2.access";
 inline constexpr std::string_view kUserInfo = "users.info";
@@ -42,6 +44,8 @@ inline constexpr std::string_view kInviteToChannel = "conversations.invite";
 inline constexpr std::string_view kOpenDirect = "conversations.open";
 inline constexpr std::string_view kUserChannels = "users.conversations";
 inline constexpr std::string_view kGetReactions = "reactions.get";
+inline constexpr std::string_view kAddReaction = "reactions.add";
+inline constexpr std::string_view kRemoveReaction = "reactions.remove";
 inline constexpr std::string_view kStartUpload = "files.getUploadURLExternal";
 inline constexpr std::string_view kFinishUpload = "files.completeUploadExternal";
 
@@ -63,7 +67,7 @@ struct MessageText {
 
 // `effect` names why it is posted; found_in() finds it again.
 [[nodiscard]] std::string post_arguments(std::string_view channel, const MessageText& text,
-                                         std::string_view effect);
+                                         std::string_view effect, std::string_view thread = {});
 // `reply`: JSON as it answers a slash command.
 [[nodiscard]] std::string ephemeral_arguments(std::string_view channel, std::string_view user,
                                               std::string_view reply, std::string_view thread = {});
@@ -77,8 +81,9 @@ struct MessageText {
 [[nodiscard]] std::string pin_arguments(std::string_view channel, std::string_view ts);
 
 // The messages since then, newest first, a page at a time: `cursor` is empty for the first.
+// With `thread`, these are the arguments of kReadThread, which lists the oldest first.
 [[nodiscard]] std::string history_arguments(std::string_view channel, crdt::WallTime oldest,
-                                            std::string_view cursor);
+                                            std::string_view cursor, std::string_view thread = {});
 
 enum class ApiVerdict {
   kDone,          // The call succeeded, or its result was already in place.

@@ -56,6 +56,12 @@ FoldedChar fold_char(std::uint32_t code_point) {
   return {symbol && code_point != 0xFFFD ? CharClass::kSymbol : CharClass::kOther};
 }
 
+bool is_word_char(std::uint32_t code_point) {
+  const utf8proc_category_t category = utf8proc_category(static_cast<utf8proc_int32_t>(code_point));
+  return (category >= UTF8PROC_CATEGORY_LU && category <= UTF8PROC_CATEGORY_MC) ||
+         category == UTF8PROC_CATEGORY_ND;
+}
+
 std::string casefold(std::string_view text) {
   if (ascii_bytes(text) == text.size()) return to_lower(text);
   return normalized_text(text, UTF8PROC_CASEFOLD);

@@ -22,6 +22,9 @@ struct FoldedChar {
 
 [[nodiscard]] FoldedChar fold_char(std::uint32_t code_point);
 
+// Whether it is a letter, a digit or a combining mark of any script.
+[[nodiscard]] bool is_word_char(std::uint32_t code_point);
+
 // Returns the NFKC case folding of `text`, without invisible characters. Accepts any bytes.
 [[nodiscard]] std::string casefold(std::string_view text);
 

@@ -23,7 +23,7 @@ const std::vector<std::string_view> kFolderOrder = {
 
     "slack/text", "slack/json", "slack/inbound", "slack/outbound", "slack/hooks", "slack/feature",
     "slack/work", "slack/users", "slack/oncall",
-    "slack/incident/vocabulary", "slack/incident/grammar",
+    "slack/incident/vocabulary", "slack/incident/english", "slack/incident/grammar",
     "slack/incident/settings", "slack/incident/model", "slack/incident/links",
     "slack/incident/change", "slack/incident/fold", "slack/incident/view", kLastLibrary,
     "slack/chat/board", "slack/chat/notify", "slack/chat/front", "slack/api/index",

@@ -4,6 +4,7 @@
 #include "slack/chat/front/modals.h"
 #include "slack/chat/front/new_channel.h"
 #include "slack/chat/front/web_link.h"
+#include "slack/incident/grammar/reading.h"
 #include "slack/incident/on_call_command.h"
 #include "slack/incident/respond.h"
 #include "slack/incident/view/settings_report.h"
@@ -31,13 +32,19 @@ Outcome offer_form(const OpenForm& form, std::string_view command_name) {
 
 }  // namespace
 
-Outcome run_text(Session& session, std::string_view text, bool quiet) {
+Outcome run_text(Session& session, std::string_view text, Source source, bool quiet) {
   const SlashCommand& sender = session.sender();
   const Situation& situation = session.situation();
   Vocabulary vocabulary = vocabulary_of(sender, situation.settings, session.document());
   vocabulary.on_call_names = on_call_names_for(session.context(), sender.user_id);
+  vocabulary.source = source;
   const std::vector<Command> commands = parse(text, vocabulary);
   const Command& first = commands.front();
+  // Everyone in the channel could read the answer to a query.
+  if (source == Source::kProgram && !grammar::is_change(first) &&
+      !std::holds_alternative<Ask>(first)) {
+    return reply_with("A workflow can only run commands that change something.");
+  }
   const bool calls_slack = session.services().shared.calls_slack;
   if (const auto* declare = std::get_if<Declare>(&first);
       declare && declare->place != Place::kHere) {
@@ -50,6 +57,10 @@ Outcome run_text(Session& session, std::string_view text, bool quiet) {
   }
   if (const auto* show = std::get_if<Show>(&first); show && show->report == Report::kWebLink) {
     return offer_web_link(session);
+  }
+  if (first == Command(Show{Report::kIncidents}) && calls_slack) {
+    session.services().home.list_incidents(sender.tenant(), sender.user_id, session.late_message());
+    return {.verb = "incidents"};
   }
   if (const auto* form = std::get_if<OpenForm>(&first); form && calls_slack) {
     return sender.trigger_id.empty() ? offer_form(*form, sender.command)

@@ -4,10 +4,12 @@
 #include <string_view>
 
 #include "slack/chat/front/session.h"
+#include "slack/incident/grammar/grammar.h"
 
 namespace slack::chat {
 
 // `quiet` leaves out the reply that only says a modal is opening.
-[[nodiscard]] Outcome run_text(Session& session, std::string_view text, bool quiet = false);
+[[nodiscard]] Outcome run_text(Session& session, std::string_view text, Source source,
+                               bool quiet = false);
 
 }  // namespace slack::chat

@@ -22,11 +22,18 @@ constexpr std::size_t kHomeDocumentsMax = 100;
 }  // namespace
 
 void HomePublisher::publish(const Tenant& tenant, const std::string& user) {
-  if (!shared_.calls_slack) return;
-  const auto job = std::make_shared<Job>(Job{tenant, user, tenant.installation()});
-  if (!tenant.organization_wide || !tenant.team.empty()) return list_channels(job, "");
+  if (shared_.calls_slack) start(std::make_shared<Job>(Job{tenant, user, tenant.installation()}));
+}
+
+void HomePublisher::list_incidents(const Tenant& tenant, const std::string& user,
+                                   std::function<void(const Message&)> reply) {
+  start(std::make_shared<Job>(Job{tenant, user, tenant.installation(), std::move(reply)}));
+}
+
+void HomePublisher::start(const JobPtr& job) {
+  if (!job->tenant.organization_wide || !job->tenant.team.empty()) return list_channels(job, "");
   // An organization-wide token needs to be told the workspace.
-  users::lookup(context_, {job->installation, user}, [this, job](const users::Answer& answer) {
+  users::lookup(context_, {job->installation, job->user}, [this, job](const users::Answer& answer) {
     if (answer.membership) job->tenant.team = answer.membership->workspace;
     list_channels(job, "");
   });
@@ -42,7 +49,10 @@ void HomePublisher::list_channels(const JobPtr& job, const std::string& cursor) 
     arguments["team_id"] = job->tenant.team;
   }
   const auto on_page = [this, job](const ApiOutcome& outcome) {
-    if (outcome.transient()) return;
+    if (outcome.transient()) {
+      if (job->reply) job->reply(*defer_reply().reply);
+      return;
+    }
     if (outcome.verdict != ApiVerdict::kDone) {
       return send(*job,
                   *reply_with("Slack would not tell me which channels you are in (`" +
@@ -109,10 +119,13 @@ void HomePublisher::draw(const Job& job) {
     }
   }
   for (const ChannelId& id : job.visible) add(id, false);
-  send(job, draw_home(job.user, entries, shared_.settings.get(context_)));
+  const Settings& settings = shared_.settings.get(context_);
+  send(job,
+       job.reply ? draw_open_incidents(entries, settings) : draw_home(job.user, entries, settings));
 }
 
 void HomePublisher::send(const Job& job, const Message& home) {
+  if (job.reply) return job.reply(home);
   const nlohmann::json view = {{"type", "home"}, {"blocks", kit::message_blocks(home.blocks)}};
   context_.call_soon({job.installation, kPublishView},
                      json_text({{"user_id", job.user}, {"view", view}}), [](const ApiOutcome&) {});

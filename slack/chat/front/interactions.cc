@@ -57,7 +57,7 @@ Outcome set_field(Session& session, SetField set) {
 
 Outcome act_on_press(Session& session, const Press& press) {
   if (const auto* run = std::get_if<RunText>(&press.action))
-    return run_text(session, run->text, true);
+    return run_text(session, run->text, Source::kSlashCommand, true);
   if (const auto* set = std::get_if<SetField>(&press.action)) return set_field(session, *set);
   if (const auto* undo = std::get_if<UndoRequest>(&press.action)) {
     return session.change("undo", [&](Draft& draft) { undo_request(draft, *undo); });

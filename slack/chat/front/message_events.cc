@@ -4,7 +4,7 @@
 
 #include "crdt/document/path.h"
 #include "slack/chat/board/board.h"
-#include "slack/chat/front/commands.h"
+#include "slack/chat/front/mentions.h"
 #include "slack/chat/notify/channel_facts.h"
 #include "slack/chat/notify/message_fetcher.h"
 #include "slack/inbound/events.h"
@@ -15,8 +15,9 @@
 #include "slack/incident/model/messages.h"
 #include "slack/incident/model/notice_record.h"
 #include "slack/incident/respond.h"
+#include "slack/incident/view/phrases.h"
+#include "slack/incident/view/task_lines.h"
 #include "slack/json/json_reader.h"
-#include "slack/text/ascii.h"
 
 namespace slack::chat {
 namespace {
@@ -37,32 +38,6 @@ bool is_direct_message(const nlohmann::json& event) {
 Outcome silently(Outcome outcome) {
   outcome.reply.reset();
   return outcome;
-}
-
-Outcome answered(Outcome outcome, const SlashCommand& sender, std::string thread = {}) {
-  outcome.reply_to = {sender.installation(), sender.channel_id, sender.user_id, std::move(thread)};
-  return outcome;
-}
-
-// Slack sends the event again when the message is edited. That is not a new command.
-Outcome on_mention(Session& session, const ChannelEvent& event) {
-  if (event.body.contains("edited") || event.body.contains("bot_id")) return {};
-  const UserMessage message = read_message(event.body);
-  const std::string_view text = trim(session.sender().text);
-  const std::size_t end = text.find('>');
-  const bool addressed = end != std::string_view::npos && text.starts_with("<@") &&
-                         (event.bot_user_id.empty() ||
-                          text.substr(2, text.find_first_of("|>") - 2) == event.bot_user_id);
-  if (!addressed && is_direct_message(event.body)) {
-    return answered(run_text(session, text), session.sender(), message.thread_ts);
-  }
-  if (!addressed) {
-    return answered(reply_with("To give me a command, start your message with my name."),
-                    session.sender(), message.thread_ts);
-  }
-  std::string_view rest = text.substr(end + 1);
-  if (rest.starts_with(':') || rest.starts_with(',')) rest.remove_prefix(1);
-  return answered(run_text(session, rest), session.sender(), message.thread_ts);
 }
 
 Outcome unpin_message(Session& session, const std::string& ts) {
@@ -88,9 +63,13 @@ Outcome on_reaction(Session& session, const ChannelEvent& event) {
   const std::string ts = string_at(child(event.body, "item"), "ts");
   std::string emoji = string_at(event.body, "reaction");
   emoji = emoji.substr(0, emoji.find("::"));  // Drops the skin tone.
-  if (!is_ts(ts) || emoji.empty()) return {};
+  if (!is_ts(ts) || emoji.empty() || sender.user_id == event.bot_user_id) return {};
   const bool added = event.type == "reaction_added";
   if (emoji == reactions.timeline) {
+    if (session.services().shared.calls_slack) {
+      set_reaction(session.context(), {sender.installation(), sender.channel_id}, ts,
+                   kOnTimelineEmoji, added);
+    }
     return added ? silently(pin_message(session, {ts}, false)) : unpin_message(session, ts);
   }
   const std::string task = message_task_id(sender.channel_id, ts);
@@ -105,9 +84,10 @@ Outcome on_reaction(Session& session, const ChannelEvent& event) {
   const SetField set =
       done ? SetField{{FieldKind::kStatus, task}, std::string(kDone)}
            : SetField{{FieldKind::kAssignee, task, sender.user_id}, std::string(kOn)};
-  return answered(
-      session.change(done ? "done" : "take", [&](Draft& draft) { apply_field(draft, set); }),
-      sender);
+  Outcome outcome =
+      session.change(done ? "done" : "take", [&](Draft& draft) { apply_field(draft, set); });
+  outcome.reply_to = {sender.installation(), sender.channel_id, sender.user_id};
+  return outcome;
 }
 
 // A message that has replies leaves a tombstone when it is deleted.
@@ -126,6 +106,20 @@ Outcome on_message_change(Session& session, const ChannelEvent& event) {
   }));
 }
 
+void welcome(Session& session) {
+  const Incident incident = read_incident(session.document(), session.situation().id);
+  const bool knows = incident.declared_by == session.sender().user_id;
+  if (!incident.open() || knows || !session.services().shared.calls_slack) return;
+  MessageBuilder out;
+  out.line("This channel has an open incident.\n" +
+           incident_headline(incident, session.situation().settings));
+  out.line(incident_facts(incident));
+  out.line(update_line(incident));
+  out.buttons({offer_command("Show tasks", "list"), offer_command("Show the timeline", "timeline"),
+               offer_command("Help", "help")});
+  session.late_message()(out.finish());
+}
+
 Outcome on_channel_change(Session& session, const ChannelEvent& event) {
   FeatureContext& context = session.context();
   const ChannelId& id = session.situation().id;
@@ -142,7 +136,9 @@ Outcome on_channel_change(Session& session, const ChannelEvent& event) {
     record_invitation(context, id);
     stored = set_archived(false);
   } else if (event.type.starts_with("member_")) {
-    stored = record_membership(context, id, user, event.type == "member_joined_channel");
+    const bool joins = event.type == "member_joined_channel";
+    stored = record_membership(context, id, user, joins);
+    if (stored && joins) welcome(session);
   } else if (event.type.ends_with("archive") || event.type.ends_with("_deleted")) {
     stored = set_archived(!event.type.ends_with("_unarchive"));
   } else if (event.type == "channel_id_changed") {
@@ -207,14 +203,18 @@ std::optional<ChannelEvent> read_channel_event(const EventCallback& callback) {
   } else if (!is_slack_id(sender.channel_id)) {
     return std::nullopt;
   }
-  if (!is_slack_id(sender.installation()) || (!anonymous && !is_slack_id(sender.user_id))) {
+  const bool by_workflow = event.type == "app_mention" && is_from_workflow(event.body);
+  if (by_workflow) sender.user_id = kWorkflowActor;
+  if (!is_slack_id(sender.installation()) ||
+      (!anonymous && !by_workflow && !is_slack_id(sender.user_id))) {
     return std::nullopt;
   }
   return event;
 }
 
 Outcome handle_event(Session& session, const ChannelEvent& event) {
-  if (event.type == "app_mention") return on_mention(session, event);
+  if (event.type == "app_mention")
+    return handle_mention(session, event, is_direct_message(event.body));
   if (event.type == "app_home_opened") {
     session.services().home.publish(session.sender().tenant(), session.sender().user_id);
     return {};

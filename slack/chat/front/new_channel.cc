@@ -1,8 +1,10 @@
 #include "slack/chat/front/new_channel.h"
 
+#include "slack/feature/packed.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/change/channel_request.h"
 #include "slack/incident/change/lifecycle.h"
+#include "slack/incident/model/incident.h"
 #include "slack/incident/respond.h"
 #include "slack/incident/view/change_reply.h"
 #include "slack/incident/view/phrases.h"
@@ -13,14 +15,17 @@ std::optional<Question> store_new_incident(Session& session, const Declare& decl
   const SlashCommand& sender = session.sender();
   Situation situation = session.situation();
   situation.id = ChannelId::placeholder(sender.installation(), sender.id);
-  return commit_draft(session.context(), situation, {sender.id, sender.user_id, sender.signed_at},
-                      [&](Draft& draft) {
-                        // Its marker has expired if it is declared.
-                        if (!draft.document().empty()) return;
-                        declare_incident(draft, declare);
-                        request_channel(draft, declare.place == Place::kNewPrivateChannel,
-                                        sender.tenant());
-                      });
+  return commit_draft(
+      session.context(), situation, {sender.id, sender.user_id, sender.signed_at},
+      [&](Draft& draft) {
+        // Its marker has expired if it is declared.
+        if (!draft.document().empty()) return;
+        declare_incident(draft, declare);
+        request_channel(draft, declare.place == Place::kNewPrivateChannel, sender.tenant());
+        if (sender.channel_id.empty() || sender.channel_id.starts_with('D')) return;
+        draft.edit().write(kOriginPath, pack(Origin{sender.channel_id, session.thread,
+                                                    declare.place == Place::kNewChannel}));
+      });
 }
 
 std::optional<Message> confirm_new_incident(Session& session, const Declare& declare) {
@@ -52,6 +57,7 @@ Outcome declare_in_new_channel(Session& session, const Declare& declare) {
   Outcome outcome = session.change("declare", leave_marker);
   outcome.timeline_entry.clear();  // It has the title, which may be private.
   outcome.reply = confirm_new_incident(session, declare);
+  outcome.verb = kDeclaredElsewhereVerb;
   return outcome;
 }
 

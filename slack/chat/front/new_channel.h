@@ -8,6 +8,9 @@
 
 namespace slack::chat {
 
+// The Outcome::verb of a declaration that has succeeded.
+inline constexpr std::string_view kDeclaredElsewhereVerb = "declare elsewhere";
+
 // Returns the refusal, if there is one. A retry finds the same incident and changes nothing.
 [[nodiscard]] std::optional<Question> store_new_incident(Session& session, const Declare& declare);
 

@@ -43,8 +43,12 @@ std::optional<users::Answer> Session::look_up_sender() {
 }
 
 std::function<void(const std::string&)> Session::late_reply() {
-  return [&context = context(), sender = sender_](const std::string& markup) {
-    const std::string reply = to_ephemeral_json(*reply_with(markup).reply);
+  return [send = late_message()](const std::string& markup) { send(*reply_with(markup).reply); };
+}
+
+std::function<void(const Message&)> Session::late_message() {
+  return [&context = context(), sender = sender_](const Message& message) {
+    const std::string reply = to_ephemeral_json(message);
     const auto ignore = [](const ApiOutcome&) {};
     if (!sender.response_url.empty()) {
       context.call_soon(

@@ -53,8 +53,10 @@ class Session {
   [[nodiscard]] std::optional<users::Answer> look_up_sender();
 
   // Sends a message to the sender later, for example when a call fails.
+  [[nodiscard]] std::function<void(const Message&)> late_message();
   [[nodiscard]] std::function<void(const std::string& markup)> late_reply();
 
+  std::string thread;      // Of a mention.
   bool from_home = false;  // App Home is to be redrawn after a modal that this request opens.
 
  private:

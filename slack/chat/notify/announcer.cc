@@ -1,14 +1,12 @@
 #include "slack/chat/notify/announcer.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "crdt/base/hash64.h"
 #include "slack/chat/notify/courier.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
-#include "slack/json/json_reader.h"
 
 namespace slack::chat {
 namespace {
@@ -84,11 +82,7 @@ void propose_update(Turn& turn, const PostedSummary& summary, const MessageText&
 
 void propose_summary_post(Turn& turn, const std::string& channel, const MessageText& text,
                           const std::string& hash) {
-  Memory& memory = turn.handle.memory;
-  if (memory.channel_to_join == channel) {
-    const auto joined = [&memory](const ApiOutcome&) { memory.channel_to_join.clear(); };
-    return turn.propose("summary join", kJoinChannel, {json_text({{"channel", channel}}), joined});
-  }
+  if (propose_join(turn, channel)) return;
   const auto prepare = [&turn, channel, text, hash] {
     auto call = prepare_post(turn.handle, "summary", {channel, turn.now}, text);
     if (!call) return call;
@@ -109,21 +103,30 @@ void propose_summary_post(Turn& turn, const std::string& channel, const MessageT
 
 }  // namespace
 
+bool is_announced(const Turn& turn) {
+  const Incident& incident = turn.incident;
+  return incident.declared && !incident.merged_into && !incident.direct &&
+         !turn.record.is_private &&
+         !turn.settings.announcements_of(turn.address().installation).empty();
+}
+
+const PostedSummary* current_summary(const Turn& turn) {
+  if (!is_announced(turn) || !turn.incident.channel) return nullptr;
+  const std::string channel = turn.settings.announcements_of(turn.address().installation);
+  const auto found = std::ranges::find_if(turn.record.summaries, [&](const PostedSummary& one) {
+    return one.channel == channel && one.hash != kRetiredSummary;
+  });
+  return found == turn.record.summaries.end() ? nullptr : &*found;
+}
+
 void plan_summary(Turn& turn) {
   const Incident& incident = turn.incident;
   const std::string channel = turn.settings.announcements_of(turn.address().installation);
-  const bool wanted = incident.declared && incident.channel && !incident.merged_into &&
-                      !incident.direct && !turn.record.is_private;
-  const PostedSummary* kept = nullptr;
+  const PostedSummary* kept = current_summary(turn);
   for (const PostedSummary& summary : turn.record.summaries) {
-    if (wanted && kept == nullptr && summary.channel == channel &&
-        summary.hash != kRetiredSummary) {
-      kept = &summary;
-    } else {
-      propose_removal(turn, summary);
-    }
+    if (&summary != kept) propose_removal(turn, summary);
   }
-  if (!wanted || channel.empty()) return;
+  if (!is_announced(turn) || !incident.channel) return;
   const auto is_summary = [](const auto& intent) { return intent.second.notices.empty(); };
   const bool current = incident.open() || incident.phase.time() > turn.now - kNoticeLifetime;
   if (kept == nullptr && (!current || std::ranges::any_of(turn.record.intents, is_summary))) return;

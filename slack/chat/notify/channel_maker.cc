@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "slack/feature/packed.h"
 #include "slack/feature/workspaces.h"
@@ -10,6 +11,7 @@
 #include "slack/incident/links/links.h"
 #include "slack/incident/model/audience.h"
 #include "slack/json/json_reader.h"
+#include "slack/text/unicode.h"
 #include "slack/users/lookup.h"
 
 namespace slack::chat {
@@ -34,6 +36,7 @@ void adopt_channel(const Handle& handle, const Destination& to, const nlohmann::
   const std::string id = string_at(channel, "id");
   if (is_slack_id(id) && move_incident(handle.context, handle.id, to.tenant(), id)) {
     record_channel_info(handle.context, handle.id, channel);
+    handle.update_record([](crdt::Edit& edit) { edit.write(kTopicWantedPath, ""); });
   }
 }
 
@@ -103,7 +106,9 @@ void propose_creation(Turn& turn, const ChannelRequest& request, const Destinati
       return adopt_channel(handle, to, child(outcome.json(), "channel"));
     }
     handle.memory.name_taken = outcome.error == "name_taken";
-    if (!handle.memory.name_taken) give_up_channel(handle, outcome);
+    const bool retries = outcome.error.starts_with("invalid_name") &&
+                         !std::exchange(handle.memory.needs_ascii_name, true);
+    if (!handle.memory.name_taken && !retries) give_up_channel(handle, outcome);
   };
   propose_in(turn, to, "create", kCreateChannel,
              {{"name", request.name}, {"is_private", request.is_private}}, on_result);
@@ -168,7 +173,9 @@ void propose_invitation(Turn& turn, const ChannelRequest& request) {
                 on_result});
 }
 
-void propose_next_step(Turn& turn, const ChannelRequest& request) {
+void propose_next_step(Turn& turn, ChannelRequest request) {
+  // Slack does not say which letters it accepts.
+  if (turn.handle.memory.needs_ascii_name) request.name = to_ascii(request.name);
   if (request.user.empty() && turn.record.workspace.empty()) {
     return propose_workspace_search(turn, request);
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <tuple>
 #include <utility>
 
 #include "slack/inbound/signature.h"
@@ -16,17 +17,18 @@ namespace {
 constexpr std::size_t kNoticesPerMessageMax = 1500;  // Their ids must fit into one field.
 constexpr std::chrono::seconds kLateAfter{30};       // A digest says so if it is this late.
 constexpr std::string_view kReminderKind = "reminder";
+constexpr std::string_view kElsewhereKind = "link";  // For a channel other than the incident's.
 
 using Batch = std::vector<const Notice*>;
 
 // Whether another attempt could not succeed either.
-bool is_undeliverable(const Delivery& delivery, const ApiOutcome& outcome) {
+bool is_undeliverable(std::string_view kind, const Delivery& delivery, const ApiOutcome& outcome) {
   if (outcome.verdict != ApiVerdict::kRefused || delivery.notices.empty()) return false;
-  return is_user_id(delivery.to) || means_archived(outcome.error);
+  return kind == kElsewhereKind || is_user_id(delivery.to) || means_archived(outcome.error);
 }
 
 Delivery delivery_of(const Turn& turn, const std::string& to, const Batch& batch) {
-  Delivery delivery{to, turn.now};
+  Delivery delivery{.to = to, .time = turn.now, .thread = batch.front()->thread};
   for (const Notice* notice : batch) delivery.notices += crdt::big_endian(notice->id);
   return delivery;
 }
@@ -55,7 +57,7 @@ MessageText compose(const Turn& turn, const Batch& batch) {
 // `on_end` runs if it has not, also when Slack refuses the search.
 void propose_search(Turn& turn, const std::string& name, const std::string& channel,
                     crdt::WallTime since, std::function<bool(const HistoryPage&)> on_page,
-                    std::function<void()> on_end) {
+                    std::function<void()> on_end, const std::string& thread = {}) {
   const auto on_result = [&memory = turn.handle.memory, name, on_page = std::move(on_page),
                           on_end = std::move(on_end)](const ApiOutcome& outcome) {
     if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
@@ -68,9 +70,10 @@ void propose_search(Turn& turn, const std::string& name, const std::string& chan
   const auto cursor = turn.handle.memory.cursors.find(name);
   const bool resumes = cursor != turn.handle.memory.cursors.end();
   // This peer's idea of Slack's time can be ahead by kSignatureAgeMax.
-  turn.propose(name, kReadHistory,
-               {history_arguments(channel, since - kSignatureAgeMax, resumes ? cursor->second : ""),
-                on_result});
+  turn.propose(
+      name, thread.empty() ? kReadHistory : kReadThread,
+      {history_arguments(channel, since - kSignatureAgeMax, resumes ? cursor->second : "", thread),
+       on_result});
 }
 
 // Both sides of a partition know the same reminders, so Slack has to be the arbiter. The majority
@@ -136,34 +139,54 @@ std::optional<Call> prepare_post(const Handle& handle, std::string_view kind,
   if (!handle.update_record([&](crdt::Edit& edit) { begin_delivery(edit, id, delivery); })) {
     return std::nullopt;
   }
-  const auto on_result = [handle, id, delivery](const ApiOutcome& outcome) {
+  const auto on_result = [handle, kind, id, delivery](const ApiOutcome& outcome) {
     if (outcome.verdict == ApiVerdict::kUnknown) return;
     const bool done = outcome.verdict == ApiVerdict::kDone;
     if (done) handle.context.count("notices_posted");
+    const bool joins = kind == kElsewhereKind && outcome.error == "not_in_channel" &&
+                       handle.memory.joins_tried.insert(delivery.to).second;
+    if (joins) handle.memory.channel_to_join = delivery.to;
     handle.update_record([&](crdt::Edit& edit) {
-      if (!done && !is_undeliverable(delivery, outcome)) return cancel_delivery(edit, id);
+      if (joins || (!done && !is_undeliverable(kind, delivery, outcome)))
+        return cancel_delivery(edit, id);
       complete_delivery(edit, id, delivery, posted_ts(outcome.body));
     });
   };
-  return Call{post_arguments(delivery.to, text, id), on_result};
+  return Call{post_arguments(delivery.to, text, id, delivery.thread), on_result};
+}
+
+bool propose_join(Turn& turn, const std::string& channel) {
+  Memory& memory = turn.handle.memory;
+  if (memory.channel_to_join != channel) return false;
+  const auto on_result = [&memory](const ApiOutcome& outcome) {
+    if (!outcome.transient()) memory.channel_to_join.clear();
+  };
+  turn.propose("join", kJoinChannel, {json_text({{"channel", channel}}), on_result});
+  return true;
 }
 
 void plan_notices(Turn& turn, const std::vector<Notice>& notices) {
-  std::map<std::pair<std::string, bool>, Batch> batches;
+  std::map<std::tuple<std::string, bool, std::string>, Batch> batches;
   std::set<NoticeId> queued;
   for (const Notice& notice : notices) {
     if (turn.record.covered.contains(notice.id) || !queued.insert(notice.id).second) continue;
-    Batch& batch = batches[{notice.to, notice.reminder}];
+    Batch& batch = batches[{notice.to, notice.reminder, notice.thread}];
     if (batch.size() < kNoticesPerMessageMax) batch.push_back(&notice);
   }
   for (auto& [audience, batch] : batches) {
-    const std::string to = audience.first.empty() ? turn.address().channel : audience.first;
+    const Notice& first = *batch.front();
+    const std::string to = first.to.empty() ? turn.address().channel : first.to;
+    const bool elsewhere = !first.to.empty() && !is_user_id(to);
+    const std::string_view kind = first.reminder ? kReminderKind
+                                  : elsewhere    ? kElsewhereKind
+                                                 : "notice";
     // If the lost message turns out not to exist, its notices join this one.
     const auto is_to = [&](const auto& intent) { return intent.second.to == to; };
-    if (std::ranges::any_of(turn.record.intents, is_to)) continue;
+    if (std::ranges::any_of(turn.record.intents, is_to) || (elsewhere && propose_join(turn, to)))
+      continue;
     std::ranges::stable_sort(batch, {}, &Notice::time);
-    if (audience.second && !may_remind(turn, batch)) continue;
-    const auto prepare = [&turn, &notices, to, batch = batch] {
+    if (first.reminder && !may_remind(turn, batch)) continue;
+    const auto prepare = [&turn, &notices, to, kind, batch = batch] {
       const MessageText text = compose(turn, batch);
       const Delivery delivery = delivery_of(turn, to, batch);
       std::set<NoticeId> needed;
@@ -171,8 +194,7 @@ void plan_notices(Turn& turn, const std::vector<Notice>& notices) {
       turn.handle.update_record([&](crdt::Edit& edit) {
         prune_deliveries(edit, turn.now - 2 * kNoticeLifetime, needed);
       });
-      return prepare_post(turn.handle, batch.front()->reminder ? kReminderKind : "notice", delivery,
-                          text);
+      return prepare_post(turn.handle, kind, delivery, text);
     };
     turn.steps.push_back({"post " + to, {turn.address().installation, kPostMessage, to}, prepare});
   }
@@ -198,7 +220,7 @@ void plan_searches(Turn& turn) {
     };
     if (const auto channel = channel_of(turn, intent.second.to, not_found)) {
       propose_search(turn, "search " + intent.first, *channel, intent.second.time, on_page,
-                     not_found);
+                     not_found, intent.second.thread);
     }
   }
 }

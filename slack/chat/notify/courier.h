@@ -21,7 +21,11 @@ void plan_notices(Turn& turn, const std::vector<Notice>& notices);
 // Proposes the searches for posts whose result is unknown.
 void plan_searches(Turn& turn);
 
-// Stores the intent and returns the call that posts `text`. `kind` starts the message's id.
+// Proposes to join the channel and returns true, if it is Memory::channel_to_join.
+bool propose_join(Turn& turn, const std::string& channel);
+
+// Stores the intent and returns the call that posts `text`. `kind`, a static string, starts the
+// message's id.
 [[nodiscard]] std::optional<Call> prepare_post(const Handle& handle, std::string_view kind,
                                                const Delivery& delivery, const MessageText& text);
 

@@ -29,15 +29,16 @@ class NoticeFeature final : public Feature {
       : shared_(std::move(shared)), limits_(limits) {}
 
   [[nodiscard]] Manifest manifest() const override {
-    return {.name = "notices",
-            .key_prefixes = {kChannelKeyPrefix, kNoticeKeyPrefix, kActivityKeyPrefix,
-                             kLinkKeyPrefix, kSettingsDocument},
-            .initial_rows = 10'000,  // As for boards.
-            .bot_scopes = {"channels:history", "channels:join", "channels:manage", "channels:read",
-                           "chat:write", "groups:history", "groups:read", "groups:write",
-                           "im:history", "im:write", "reactions:read", "users:read"},
-            .counters = {{"notices_posted", "Channel messages, DMs and summaries posted."}},
-            .needs_bot_token = true};
+    return {
+        .name = "notices",
+        .key_prefixes = {kChannelKeyPrefix, kNoticeKeyPrefix, kActivityKeyPrefix, kLinkKeyPrefix,
+                         kSettingsDocument},
+        .initial_rows = 10'000,  // As for boards.
+        .bot_scopes = {"channels:history", "channels:join", "channels:manage", "channels:read",
+                       "chat:write", "groups:history", "groups:read", "groups:write", "im:history",
+                       "im:write", "reactions:read", "reactions:write", "users:read"},
+        .counters = {{"notices_posted", "Channel messages, DMs and summaries posted."}},
+        .needs_bot_token = true};
   }
 
   void start(FeatureContext& context) override {

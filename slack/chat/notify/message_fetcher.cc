@@ -14,18 +14,19 @@ namespace slack::chat {
 namespace {
 
 // If Slack refuses, `message` has no text, and the task or the timeline gets only a link.
-void use_message(const Handle& handle, const std::string& channel, const TrackedMessage& tracked,
+void use_message(const Handle& handle, const ChannelId& channel, const TrackedMessage& tracked,
                  const UserMessage& message, bool deleted) {
   FeatureContext& context = handle.context;
   if (!tracked.task_for.empty() && !deleted) {
     const Situation situation =
         situation_of(context, handle.id, handle.shared.settings.get(context));
-    const RequestOrigin origin{crdt::request_id_of({"reaction", channel, message.ts}),
+    const RequestOrigin origin{crdt::request_id_of({"reaction", channel.channel, message.ts}),
                                tracked.task_for, context.slack_time()};
     const auto refusal = commit_draft(context, situation, origin, [&](Draft& draft) {
-      add_message_task(draft, channel, message);
+      add_message_task(draft, channel.channel, message);
     });
     if (refusal) context.warn("a reaction added no task to " + handle.id.name());
+    if (!refusal) set_reaction(context, channel, message.ts, kTaskAddedEmoji, true);
   }
   MessageContent content = content_of(message);
   content.deleted = deleted;
@@ -36,6 +37,13 @@ void use_message(const Handle& handle, const std::string& channel, const Tracked
 }
 
 }  // namespace
+
+void set_reaction(FeatureContext& context, const ChannelId& channel, const std::string& ts,
+                  const char* emoji, bool present) {
+  context.call_soon({channel.installation, present ? kAddReaction : kRemoveReaction},
+                    json_text({{"channel", channel.channel}, {"timestamp", ts}, {"name", emoji}}),
+                    [](const ApiOutcome&) {});
+}
 
 std::string message_task_id(std::string_view channel, std::string_view ts) {
   return task_id(message_request_id(channel, ts));
@@ -53,7 +61,7 @@ void plan_fetches(Turn& turn) {
   if (!turn.incident.channel) return;
   for (const TrackedMessage& tracked : read_messages(turn.document)) {
     if (tracked.task_for.empty() && (!tracked.pinned || tracked.content)) continue;
-    const std::string channel = turn.address().channel;
+    const ChannelId channel = turn.address();
     const auto on_result = [handle = turn.handle, channel, tracked](const ApiOutcome& outcome) {
       if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
       UserMessage message = read_message(child(outcome.json(), "message"));
@@ -61,7 +69,7 @@ void plan_fetches(Turn& turn) {
       use_message(handle, channel, tracked, message, outcome.verdict == ApiVerdict::kNoMessage);
     };
     turn.propose("fetch", kGetReactions,
-                 {json_text({{"channel", channel}, {"timestamp", tracked.ts}}), on_result});
+                 {json_text({{"channel", channel.channel}, {"timestamp", tracked.ts}}), on_result});
   }
 }
 

@@ -9,6 +9,14 @@
 
 namespace slack::chat {
 
+// The app confirms a user's reaction with one of these.
+inline constexpr const char* kTaskAddedEmoji = "clipboard";
+inline constexpr const char* kOnTimelineEmoji = "memo";
+
+// Tries once.
+void set_reaction(FeatureContext& context, const ChannelId& channel, const std::string& ts,
+                  const char* emoji, bool present);
+
 void plan_fetches(Turn& turn);
 
 // Adds a task with the message's text and a link to it. A message becomes a task only once.

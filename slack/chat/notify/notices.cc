@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/chat/notify/announcer.h"
 #include "slack/chat/notify/courier.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/model/audience.h"
@@ -11,6 +12,30 @@
 
 namespace slack::chat {
 namespace {
+
+constexpr const char* kSummaryThread = "#";  // An audience.
+
+bool is_news_for_thread(const Activity& activity, const Event& event) {
+  using enum EventType;
+  if (event.type == EventType::kResolved || event.type == kReopened) return true;
+  return event.type == kSeverityChanged &&
+         std::ranges::count(activity.events, kDeclared, &Event::type) == 0;
+}
+
+// It does not name the incident, because it outlasts the summary if the channel becomes private.
+bool write_for_thread(MessageBuilder& out, const Turn& turn, const Activity& activity) {
+  for (const Event& event : activity.events) {
+    if (!is_news_for_thread(activity, event)) continue;
+    std::string line = event.type == EventType::kResolved ? "🏁 The incident is resolved."
+                                                          : "🚨 The incident has been reopened.";
+    if (event.type == EventType::kSeverityChanged) {
+      line = "🚨 The severity is now " +
+             value_phrase({FieldKind::kSeverity}, event.after, turn.settings) + '.';
+    }
+    if (!out.line(std::move(line))) return false;
+  }
+  return true;
+}
 
 // The user or group whom the event gives something to do.
 std::string_view appointee_of(const Event& event) {
@@ -162,6 +187,27 @@ std::optional<Activity> load_activity(FeatureContext& context, const crdt::Bytes
   return activity ? std::optional(*std::move(activity)) : std::nullopt;
 }
 
+// Completes the notice about the activity at `key`. Returns false if it has to wait.
+bool prepare_notice(Turn& turn, const crdt::Bytes& key, Notice& notice) {
+  std::optional<bool> shown = true;
+  if (notice.to == kSummaryThread) {
+    const PostedSummary* summary = current_summary(turn);
+    if (summary == nullptr || is_public(turn) != true) return false;
+    notice.to = summary->channel;
+    notice.thread = summary->ts;
+  } else if (!notice.to.empty()) {
+    shown = is_public_to(turn, notice.to);
+  }
+  notice.write = [&turn, &key, to = notice.to, shown](MessageBuilder& out) {
+    const auto activity = load_activity(turn.handle.context, key);
+    if (!activity) return true;
+    if (to.empty()) return write_for_channel(out, turn, *activity);
+    return is_user_id(to) ? write_for_user(out, turn, *activity, to, shown == true)
+                          : write_for_thread(out, turn, *activity);
+  };
+  return shown.has_value();
+}
+
 // One owner can have been refused while another created the channel. Without a user to tell, Muster
 // keeps trying.
 bool lacks_channel_for_good(const Turn& turn) {
@@ -184,6 +230,7 @@ std::set<std::string> audiences_of(const Activity& activity) {
   std::set<std::string> audiences;
   for (const Event& event : activity.events) {
     if (!channel_emoji(event).empty()) audiences.insert("");
+    if (is_news_for_thread(activity, event)) audiences.insert(kSummaryThread);
     for (const std::string_view user : {appointee_of(event), std::string_view(event.displaced)}) {
       if (is_user_id(user) && user != activity.actor) audiences.emplace(user);
     }
@@ -205,7 +252,7 @@ void collect_activities(Turn& turn, std::vector<Notice>& notices) {
       return pending.request.high ^ notice_id({to});
     };
     std::erase_if(pending.audiences, [&](const std::string& to) {
-      return delivered.contains(id_for(to)) ||
+      return delivered.contains(id_for(to)) || (to == kSummaryThread && !is_announced(turn)) ||
              (to.empty() && (turn.incident.direct || turn.incident.deleted));
     });
     // The record is gone if the channel has been purged.
@@ -219,16 +266,9 @@ void collect_activities(Turn& turn, std::vector<Notice>& notices) {
     if (!turn.incident.channel || !stored || !ready) continue;
     for (const std::string& to : pending.audiences) {
       if (turn.record.covered.contains(id_for(to))) continue;
-      const std::optional<bool> shown = to.empty() ? true : is_public_to(turn, to);
-      if (!shown) continue;
-      const auto write = [&turn, &key, to, shown](MessageBuilder& out) {
-        const auto activity = load_activity(turn.handle.context, key);
-        if (!activity) return true;
-        return to.empty() ? write_for_channel(out, turn, *activity)
-                          : write_for_user(out, turn, *activity, to, *shown);
-      };
       const crdt::WallTime time(std::chrono::seconds(pending.order.second));
-      ordered.emplace_back(pending.order, Notice{id_for(to), to, time, false, write});
+      Notice notice{id_for(to), to, time};
+      if (prepare_notice(turn, key, notice)) ordered.emplace_back(pending.order, std::move(notice));
     }
   }
   std::ranges::stable_sort(ordered, {}, [](const auto& pair) { return pair.first; });

@@ -10,7 +10,7 @@
 
 namespace slack::chat {
 
-// Returns the users to tell about an activity, and "" if its channel should be told.
+// Returns who is told about an activity: users, "" for its channel, "#" for its summary's thread.
 [[nodiscard]] std::set<std::string> audiences_of(const Activity& activity);
 
 // The notices for Memory::activities. Forgets the activities that need none any more.

@@ -33,7 +33,7 @@ struct PendingActivity {
   crdt::RequestId request;
   crdt::WallTime time;
   CausalOrder order;
-  std::set<std::string> audiences;  // Users, and "" for the incident's channel.
+  std::set<std::string> audiences;  // See audiences_of().
   std::uint64_t row = 0;            // The log row that brought it.
   crdt::Instant ready_at;
 };
@@ -48,11 +48,13 @@ struct Memory {
   std::string summary_state = "unseen";  // The summary's stored value in the last turn.
   crdt::Instant summary_state_since;
   std::string channel_to_join;
+  std::set<std::string> joins_tried;  // Channels.
   std::optional<MemberListing> member_listing;
   crdt::Instant refused_until = crdt::Instant::min();  // The next attempt to create the channel.
   std::string creator_workspace;
   bool creator_checked = false;
   bool name_taken = false;
+  bool needs_ascii_name = false;
 };
 
 struct Call {
@@ -115,10 +117,11 @@ struct Turn {
 // Something to tell a channel or a user once.
 struct Notice {
   NoticeId id = 0;
-  std::string to;  // A user, or "" for the incident's channel.
+  std::string to;  // A user, another channel, or "" for the incident's channel.
   crdt::WallTime time;
   bool reminder = false;
-  std::function<bool(MessageBuilder&)> write;  // Returns false if the message is full.
+  std::function<bool(MessageBuilder&)> write{};  // Returns false if the message is full.
+  std::string thread{};
 };
 
 // Proposes to ask Slack about the incident's channel, unless that has been proposed.

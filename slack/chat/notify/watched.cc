@@ -8,6 +8,7 @@
 #include "slack/chat/notify/lookups.h"
 #include "slack/chat/notify/message_fetcher.h"
 #include "slack/chat/notify/notices.h"
+#include "slack/chat/notify/onboarding.h"
 #include "slack/work/backoff.h"
 
 namespace slack::chat {
@@ -67,6 +68,7 @@ WatchedIncident::Waits WatchedIncident::examine(const work::LaneGate& opens_at,
   std::vector<Notice> notices;
   collect_activities(turn, notices);
   if (!incident.merged_into) {
+    plan_onboarding(turn, notices);
     collect_conflicts(turn, notices);
     collect_obstacles(turn, notices);
     collect_reminders(turn, notices);

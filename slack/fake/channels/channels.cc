@@ -90,6 +90,15 @@ json Channels::change(crdt::WallTime now, const std::string& method, const std::
     answer["message"] = with_permalink(channel, *message);
     return answer;
   }
+  if (method.starts_with("reactions.")) {
+    const std::string name = string_at(arguments, "name");
+    if (name.empty()) return refusal("invalid_name");
+    std::set<std::string>& users = message->reactions[name];
+    const bool adds = method == "reactions.add";
+    const bool changed = adds ? users.insert(kBotUserId).second : users.erase(kBotUserId) > 0;
+    if (users.empty()) message->reactions.erase(name);
+    return changed ? json{{"ok", true}} : refusal(adds ? "already_reacted" : "no_reaction");
+  }
   if (method.starts_with("pins.")) {
     const bool pinned = method == "pins.add";
     if (message->pinned == pinned) return refusal(pinned ? "already_pinned" : "no_pin");

@@ -62,7 +62,7 @@ class Channels {
   Channels(const SlackSetup& setup, Directory& directory, EventQueue& events, PayloadLog& payloads)
       : setup_(setup), directory_(directory), events_(events), payloads_(payloads) {}
 
-  // Answers chat.*, pins.*, reactions.get, conversations.history and conversations.replies.
+  // Answers chat.*, pins.*, reactions.*, conversations.history and conversations.replies.
   [[nodiscard]] Json call(crdt::WallTime now, const std::string& method, Json arguments);
 
   // Oldest first, including ephemeral messages and replies in threads.

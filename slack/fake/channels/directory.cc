@@ -9,6 +9,8 @@
 #include "slack/fake/core/wire.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
+#include "slack/text/unicode.h"
+#include "slack/text/utf8.h"
 
 namespace slack::fake {
 namespace {
@@ -16,14 +18,19 @@ namespace {
 using nlohmann::json;
 
 constexpr std::string_view kChannelCursor = "from:";
+constexpr std::size_t kTopicCharsMax = 250;
 
 std::string_view channel_name_error(std::string_view name) {
-  const auto is_alphanumeric = [](char c) { return is_lower(c) || is_digit(c); };
-  const auto is_allowed = [&](char c) { return is_alphanumeric(c) || c == '-' || c == '_'; };
   if (name.empty()) return "invalid_name_required";
-  if (!std::ranges::all_of(name, is_allowed)) return "invalid_name_specials";
-  if (name.size() > Directory::kNameCharsMax) return "invalid_name_maxlength";
-  return std::ranges::any_of(name, is_alphanumeric) ? "" : "invalid_name_punctuation";
+  if (casefold(name) != name) return "invalid_name_specials";
+  for (std::string_view rest = name; !rest.empty();
+       rest.remove_prefix(first_code_point(rest).bytes)) {
+    const bool allowed =
+        is_word_char(first_code_point(rest).value) || rest[0] == '-' || rest[0] == '_';
+    if (!allowed) return "invalid_name_specials";
+  }
+  if (utf8_length(name) > Directory::kNameCharsMax) return "invalid_name_maxlength";
+  return name.find_first_not_of("-_") == name.npos ? "invalid_name_punctuation" : "";
 }
 
 // The channel's kind in the `types` argument of users.conversations.
@@ -104,15 +111,20 @@ std::optional<json> Directory::call(std::string_view method, const json& argumen
   }
   if (method == "conversations.open") return Answer(open(arguments));
   const bool reads = method == "conversations.info" || method == "conversations.members";
-  if (!reads && method != "conversations.join" && method != "conversations.invite") {
-    return std::nullopt;
-  }
+  const bool joins = method == "conversations.join";
+  const bool invites = method == "conversations.invite";
+  if (!reads && !joins && !invites && method != "conversations.setTopic") return std::nullopt;
   SlackChannel* channel = find(string_at(arguments, "channel"));
   if (!is_visible_to_bot(channel)) return Answer(refusal("channel_not_found"));
   if (method == "conversations.members") return Answer(members(*channel, arguments));
   if (reads) return Answer(json{{"ok", true}, {"channel", describe(*channel)}});
   if (channel->archived) return Answer(refusal("is_archived"));
-  return Answer(method == "conversations.join" ? join(*channel) : invite(*channel, arguments));
+  if (joins || invites) return Answer(joins ? join(*channel) : invite(*channel, arguments));
+  if (!channel->contains(kBotUserId)) return Answer(refusal("not_in_channel"));
+  if (utf8_length(string_at(arguments, "topic")) > kTopicCharsMax)
+    return Answer(refusal("too_long"));
+  channel->topic = string_at(arguments, "topic");
+  return Answer(json{{"ok", true}, {"channel", describe(*channel)}});
 }
 
 json Directory::create(const json& arguments) {

@@ -24,6 +24,7 @@ struct SlackChannel {
   std::set<std::string> members{};  // The bot is kBotUserId.
   bool has_everyone = false;        // Every person is a member. This does not include the bot.
   bool archived = false;
+  std::string topic{};
 
   [[nodiscard]] bool is_direct() const { return id.starts_with('D'); }
   [[nodiscard]] bool contains(const std::string& user) const {

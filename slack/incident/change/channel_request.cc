@@ -4,8 +4,9 @@
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/model/incident.h"
 #include "slack/outbound/mrkdwn.h"
-#include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
+#include "slack/text/unicode.h"
+#include "slack/text/utf8.h"
 
 namespace slack::incident {
 
@@ -21,13 +22,15 @@ std::string new_channel_name(const Settings& settings, const ChannelId& id, std:
                              crdt::WallTime time) {
   constexpr std::size_t kSlugCharsMax = 40;  // Slack allows 80 characters in all.
   std::string slug;
-  for (const char c : to_lower(plain_text(title))) {
-    if (slug.size() == kSlugCharsMax) break;
-    if (is_lower(c) || is_digit(c)) {
-      slug += c;
+  const std::string folded = casefold(plain_text(title));
+  for (std::string_view rest = folded; !rest.empty() && utf8_length(slug) < kSlugCharsMax;) {
+    const CodePoint point = first_code_point(rest);
+    if (is_word_char(point.value)) {
+      slug += rest.substr(0, point.bytes);
     } else if (!slug.empty() && slug.back() != '-') {
       slug += '-';
     }
+    rest.remove_prefix(point.bytes);
   }
   if (!slug.empty() && slug.back() != '-') slug += '-';
   return settings.channel_prefix + timestamp_text(time).substr(0, 10) + '-' + slug +

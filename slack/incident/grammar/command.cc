@@ -56,6 +56,7 @@ struct VerbNamer {
   std::string_view operator()(const Show& command) const {
     if (command.report == Report::kPlaybooks) return "playbooks";
     if (command.report == Report::kSettings) return "settings";
+    if (command.report == Report::kIncidents) return "incidents";
     if (command.report == Report::kWebLink) return "web";
     return command.report == Report::kHealth ? "health" : "board";
   }

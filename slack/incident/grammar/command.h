@@ -17,6 +17,8 @@
 #include <variant>
 #include <vector>
 
+#include "slack/incident/vocabulary/me.h"
+
 namespace slack::incident {
 
 // Of a text as users read it. This is Slack's limit for one section.
@@ -34,8 +36,6 @@ inline constexpr std::chrono::hours kSnoozeMax{24 * 7};
 inline constexpr std::size_t kPageTextCharsMax = 1000;
 inline constexpr std::chrono::days kOverrideMax{70};
 inline constexpr std::chrono::days kLookBackMax{36'500};  // For `at` and `stats`.
-
-inline constexpr std::string_view kMe = "me";
 
 // The phases of an incident, in their usual order.
 inline constexpr std::string_view kInvestigating = "investigating";
@@ -143,7 +143,7 @@ struct Snooze {
   bool operator==(const Snooze&) const = default;
 };
 
-// Pages either people, or a policy or schedule.
+// Pages people, a policy or schedule, or both.
 struct StartPage {
   std::vector<std::string> users{};
   std::string name{};
@@ -213,8 +213,9 @@ enum class Report {
   kOverview,  // The incident and its open tasks: the empty command, and `status`.
   kPlaybooks,
   kSettings,
-  kHealth,
-  kWebLink,  // A personal link to the console.
+  kHealth,     // This and the following ones need Slack.
+  kWebLink,    // A personal link to the console.
+  kIncidents,  // The open incidents that the sender may see.
 };
 
 struct Show {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "slack/incident/grammar/words.h"
+#include "slack/incident/english/words.h"
 #include "slack/text/ascii.h"
 
 namespace slack::incident::grammar {

@@ -1,9 +1,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/incident/english/words.h"
 #include "slack/incident/grammar/readers.h"
 #include "slack/incident/grammar/task_phrase.h"
-#include "slack/incident/grammar/words.h"
 
 namespace slack::incident::grammar {
 namespace {

@@ -18,6 +18,17 @@ struct OnCallNames {
   std::vector<std::string> schedules;
 };
 
+struct OpenTask {
+  TaskRef ref;
+  std::string text;  // Markup.
+};
+
+enum class Source {
+  kProgram,  // It cannot press a button, so text that is no command becomes a task.
+  kSlashCommand,
+  kMention,  // Or a direct message. It is usually conversation.
+};
+
 // What the meaning of an input depends on.
 struct Vocabulary {
   const StatusSet& statuses = StatusSet::standard();
@@ -26,6 +37,8 @@ struct Vocabulary {
   // Whether the channel has such a task, possibly a removed one. If unset, every task exists.
   std::function<bool(const TaskRef&)> has_task{};
   std::function<OnCallNames()> on_call_names = [] { return OnCallNames(); };
+  std::function<std::vector<OpenTask>()> open_tasks = [] { return std::vector<OpenTask>(); };
+  Source source = Source::kProgram;
 };
 
 // Accepts any bytes. Returns 1 to kCommandsMax commands, to be run in order. If there are several,

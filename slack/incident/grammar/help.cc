@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "slack/incident/english/words.h"
 #include "slack/incident/grammar/description.h"
 #include "slack/incident/grammar/verbs.h"
-#include "slack/incident/grammar/words.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
 
@@ -28,12 +28,12 @@ constexpr std::pair<std::string_view, std::string_view> kGuides[] = {
      "Users at the start or end of a task are its assignees. A user who is part of the sentence, "
      "as in \"escalate to @ann\", stays in the text."},
     {"input",
-     "A line is a command if its first words and their arguments fit one. Any other line becomes a "
-     "task. If both are possible, Muster changes nothing and asks.\n"
+     "A line is a command if its first words and their arguments fit one. It becomes a task if it "
+     "reads as one, or starts with `add`. Otherwise Muster changes nothing and asks.\n"
      "Case, formatting and small words don't matter: \"Task 3 is done.\" works. Text in quotes or "
      "backticks is never read as a user or a status.\n"
      "Each line of a message is one task or command. Indent a line to continue the task above "
-     "it."}};
+     "it. A message that starts with a note or an update is one text."}};
 
 std::string code_list(const std::vector<std::string_view>& items, std::string_view prefix = {}) {
   std::string out;

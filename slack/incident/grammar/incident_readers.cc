@@ -1,9 +1,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/incident/english/words.h"
 #include "slack/incident/grammar/readers.h"
 #include "slack/incident/grammar/verbs.h"
-#include "slack/incident/grammar/words.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/ascii.h"
 #include "slack/text/unicode.h"

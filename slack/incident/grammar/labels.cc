@@ -45,7 +45,7 @@ struct Labeler {
   }
 
   std::string operator()(const Add& add) const {
-    return "Add task " + excerpt(add.text) + (add.status ? " as !" + *add.status : "");
+    return "Add as task" + (add.status ? " with !" + *add.status : "");
   }
 
   std::string operator()(const Update& update) const {
@@ -82,7 +82,7 @@ struct Labeler {
   }
 
   std::string operator()(const Note& note) const {
-    return note.task ? "Add a note to " + numbers_of({*note.task}) : "Add a note to the timeline";
+    return note.task ? "Add as note to " + numbers_of({*note.task}) : "Add as note";
   }
 
   std::string operator()(const List& list) const {
@@ -126,7 +126,7 @@ struct Labeler {
     return command.format == ExportFormat::kJson ? "Export JSON" : "Export Markdown";
   }
   std::string operator()(const Help& help) const {
-    return help.topic.empty() ? "Show help" : "Help on " + help.topic;
+    return help.topic.empty() ? "Help" : "Help on " + help.topic;
   }
   std::string operator()(const Ask&) const { return {}; }
 };

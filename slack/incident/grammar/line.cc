@@ -1,12 +1,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/incident/english/words.h"
 #include "slack/incident/grammar/description.h"
 #include "slack/incident/grammar/message.h"
 #include "slack/incident/grammar/readers.h"
 #include "slack/incident/grammar/task_phrase.h"
 #include "slack/incident/grammar/verbs.h"
-#include "slack/incident/grammar/words.h"
 #include "slack/text/ascii.h"
 #include "slack/text/unicode.h"
 
@@ -102,6 +102,9 @@ Match read_arguments(Shape shape, const Call& call) {
       return without_arguments(call, "the this incident", ReopenIncident{});
     case Shape::kUndo:
       return read_undo(call);
+    case Shape::kIncidents:
+      if (!call.input.from_person()) return std::nullopt;
+      return without_arguments(call, "open", Show{Report::kIncidents});
     case Shape::kSettings:
       return without_arguments(call, "", Show{Report::kSettings});
     case Shape::kHealth:
@@ -182,27 +185,6 @@ Match read_incident_words(const Input& input, Tokens tokens) {
   return std::nullopt;
 }
 
-Match read_command(const Input& input, Tokens tokens) {
-  // A phrase with task numbers comes first: "resolve 3" finishes a task.
-  const Phrase phrase = scan_phrase(tokens, input.vocabulary.statuses);
-  const bool numbered = !phrase.tasks.empty();
-  if (Match match = numbered ? read_task_phrase(input, tokens, phrase) : std::nullopt) return match;
-  Match match = read_introduced_call(input, tokens);
-  if (!match) match = read_call(input, tokens, /*marked=*/false);
-  if (!match) match = read_on_call_question(input, tokens);
-  if (!match) match = read_lead(input, tokens);
-  if (!match) match = read_incident_words(input, tokens);
-  if (match && is_change(match->command) && is_question(tokens) && tokens.size() <= 2 &&
-      !std::holds_alternative<Note>(match->command)) {
-    return ask("That reads like a question, so I changed nothing.",
-               {Show{}, std::move(match->command)});
-  }
-  // "done" is also a status, but without `list` it is the verb.
-  if (!match && !is(tokens.front(), "done")) match = read_filter(input, tokens, /*has_verb=*/false);
-  if (!match && !numbered) match = read_task_phrase(input, tokens, phrase);
-  return match;
-}
-
 // Asks about a first word that misses a verb by one letter, if that verb's arguments fit.
 Match read_typo(const Input& input, Tokens tokens) {
   const Token& word = tokens.front();
@@ -254,7 +236,8 @@ Match read_unknown_verb(const Input& input, Tokens tokens) {
   return reading;
 }
 
-Reading read_tokens(const Input& input) {
+// An item of a list needs no other sign of being a task.
+Reading read_tokens(const Input& input, bool listed) {
   Tokens tokens = input.line;
   while (tokens.size() > 1 && (is(tokens[0], kCourtesies) || is(tokens[0], kInterjections) ||
                                (tokens[0].kind == Kind::kPunctuation && tokens[0].key.empty()))) {
@@ -271,7 +254,10 @@ Reading read_tokens(const Input& input) {
   Match match = code_then_prose ? std::nullopt : read_command(input, tokens);
   if (!match && !tokens[0].literal) match = read_typo(input, tokens);
   if (!match) match = read_unknown_verb(input, tokens);
-  return match ? std::move(*match) : read_bare_text(input);
+  if (match) return *std::move(match);
+  Reading reading = read_bare_text(input);
+  if (!reading.by_default || listed || !input.from_person()) return reading;
+  return read_free_text(input, tokens, std::get<Add>(std::move(reading.command)));
 }
 
 // The number of tokens that the `add` at the front takes, or 0 if there is none.
@@ -288,7 +274,7 @@ std::size_t add_verb_size(Tokens tokens) {
   return tokens[at + 1].kind == Kind::kColon ? at + 2 : 0;
 }
 
-Line read_unwrapped(std::string_view markup, const Vocabulary& vocabulary) {
+Line read_unwrapped(std::string_view markup, const Vocabulary& vocabulary, bool listed) {
   std::vector<Token> tokens = tokenize(markup);
   Line line{.reading = {Show{}}};
   std::size_t first = 0;
@@ -314,7 +300,7 @@ Line read_unwrapped(std::string_view markup, const Vocabulary& vocabulary) {
     }
     line.reading = {body.empty() ? Command(OpenForm{}) : to_task(body, vocabulary.statuses)};
   } else {
-    line.reading = read_tokens({body, vocabulary});
+    line.reading = read_tokens({body, vocabulary}, listed || line.bullet);
   }
   line.body = text_of(body);
   return line;
@@ -336,11 +322,32 @@ std::string_view inside_formatting(std::string_view line) {
 
 }  // namespace
 
-Line read_line(std::string_view markup, const Vocabulary& vocabulary) {
+Match read_command(const Input& input, Tokens tokens) {
+  // A phrase with task numbers comes first: "resolve 3" finishes a task.
+  const Phrase phrase = scan_phrase(tokens, input.vocabulary.statuses);
+  const bool numbered = !phrase.tasks.empty();
+  if (Match match = numbered ? read_task_phrase(input, tokens, phrase) : std::nullopt) return match;
+  Match match = read_introduced_call(input, tokens);
+  if (!match) match = read_call(input, tokens, /*marked=*/false);
+  if (!match) match = read_on_call_question(input, tokens);
+  if (!match) match = read_lead(input, tokens);
+  if (!match) match = read_incident_words(input, tokens);
+  if (match && is_change(match->command) && is_question(tokens) && tokens.size() <= 2 &&
+      !std::holds_alternative<Note>(match->command)) {
+    return ask("That reads like a question, so I changed nothing.",
+               {Show{}, std::move(match->command)});
+  }
+  // "done" is also a status, but without `list` it is the verb.
+  if (!match && !is(tokens.front(), "done")) match = read_filter(input, tokens, /*has_verb=*/false);
+  if (!match && !numbered) match = read_task_phrase(input, tokens, phrase);
+  return match;
+}
+
+Line read_line(std::string_view markup, const Vocabulary& vocabulary, bool listed) {
   markup = trim(markup);
   const std::string_view inside = inside_formatting(markup);
-  if (inside.empty()) return read_unwrapped(markup, vocabulary);
-  Line line = read_unwrapped(inside, vocabulary);
+  if (inside.empty()) return read_unwrapped(markup, vocabulary, listed);
+  Line line = read_unwrapped(inside, vocabulary, listed);
   const bool code = markup.front() == '`';
   const Add* add = std::get_if<Add>(&line.reading.command);
   // The formatting of a task's text is kept, unless marks were inside it.

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/incident/english/words.h"
 #include "slack/incident/grammar/description.h"
 #include "slack/incident/grammar/readers.h"
-#include "slack/incident/grammar/words.h"
 #include "slack/text/ascii.h"
 
 namespace slack::incident::grammar {
@@ -52,7 +52,8 @@ bool is_about_tasks(const Command& command) {
          std::holds_alternative<TaskAction>(command);
 }
 
-// Whether the command is a note or a status update, whose text runs to the next command.
+// Whether the command is a note or a status update. In a message's first line, its text takes the
+// whole message. In a later line, it runs to the next command.
 bool has_long_text(const Command& command) {
   const SetIncident* set = std::get_if<SetIncident>(&command);
   return std::holds_alternative<Note>(command) || (set != nullptr && set->update);
@@ -69,6 +70,13 @@ bool starts_command(const Line& line) {
   if (line.slash || line.bullet) return line.slash;
   return line.adds || (is_change(command) && !has_task_text(command) &&
                        !std::holds_alternative<Declare>(command));
+}
+
+// Whether the line has the form of "Status: resolved", as those of a pasted report do.
+bool is_labeled(std::string_view line) {
+  const std::vector<Token> tokens = tokenize(line);
+  return tokens.size() > 1 && tokens[1].kind == Kind::kColon &&
+         !std::ranges::all_of(tokens[0].raw, is_lower);
 }
 
 // Whether `next` continues the text of a task in the line before it.
@@ -127,7 +135,7 @@ class MessageReader {
     const bool alone = lines_.empty() && !adds_ && trim(rest_).empty();
     const std::size_t number = alone ? 0 : list_number_bytes(text);
     text.remove_prefix(number);
-    Line line = read_line(text, vocabulary_);
+    Line line = read_line(text, vocabulary_, adds_ || number > 0);
     if (line.adds && !alone && list_number_bytes(line.body) > 0) {
       line.body.remove_prefix(list_number_bytes(line.body));
       line.reading = {task_from(line.body)};
@@ -139,6 +147,7 @@ class MessageReader {
       if (!line.adds) return;
     }
     if (line.body.empty()) return;
+    if (lines_.empty() && !alone && !line.adds) take_text_below_verb(line);
     if (!rest_.empty()) extend(text, line);
     if (!alone && !line.slash && !line.adds) settle(line);
     lines_.push_back(std::move(line));
@@ -156,6 +165,14 @@ class MessageReader {
     return has_long_text(read_line(completed, vocabulary_).reading.command);
   }
 
+  // "note" or "update" may stand alone above its text.
+  void take_text_below_verb(Line& line) {
+    const bool updates = line.reading.command == Command(OpenForm{FormKind::kUpdateIncident});
+    if (!updates && to_lower(line.body) != "note") return;
+    const std::string text(trim(std::exchange(rest_, {})));
+    line.reading = {updates ? Command(SetIncident{.update = text}) : Note{std::nullopt, text}};
+  }
+
   // Joins the lines that continue the text of `line`.
   void extend(std::string_view text, Line& line) {
     const Command& command = line.reading.command;
@@ -164,16 +181,19 @@ class MessageReader {
     const bool long_text = !only_adds_ && (has_long_text(command) || opens_long_text(line));
     if (!long_text && !open && !has_task_text(command)) return;
     std::string_view last = text;
+    if (long_text && lines_.empty()) last = std::exchange(rest_, {});
     for (std::string_view rest = rest_; !rest.empty();) {
       const std::string_view next = take_line(rest);
-      const Line ahead = read_line(next, vocabulary_);
-      if (long_text ? starts_command(ahead) : trim(next).empty() || !continues(last, next, ahead))
+      const Line ahead = read_line(next, vocabulary_, /*listed=*/true);
+      if (long_text ? starts_command(ahead) && !is_labeled(next)
+                    : trim(next).empty() || !continues(last, next, ahead)) {
         break;
+      }
       last = next;
       rest_ = rest;
     }
     if (last.data() == text.data()) return;
-    Line whole = read_line(joined(text, last), vocabulary_);
+    Line whole = read_line(joined(text, last), vocabulary_, /*listed=*/has_task_text(command));
     const Add* first = std::get_if<Add>(&command);
     if (first != nullptr)
       whole.reading.command = extended(*first, joined(text, last).substr(text.size()));
@@ -227,7 +247,8 @@ class MessageReader {
         message.options.push_back(std::move(option));
     };
     for (const Commands& option : line.reading.options) offer(option);
-    message.options.resize(std::min<std::size_t>(message.options.size(), 3));  // Room for two more.
+    message.options.resize(
+        std::min<std::size_t>(message.options.size(), 2));  // Room for three more.
     if (!line.reading.asks()) offer({});
     Commands tasks;
     for (const Line& each : lines_) {
@@ -236,6 +257,7 @@ class MessageReader {
     }
     message.options.push_back(std::move(tasks));
     message.options.push_back({task_from(markup_)});
+    message.options.push_back({Note{std::nullopt, std::string(trim(markup_))}});
     return message;
   }
 

@@ -25,9 +25,10 @@ struct Line {
   bool adds = false;      // It starts with `add` or `+`.
 };
 
-// Reads a line as a command if its arguments fit a verb, and as a task otherwise. `markup` may
-// include continuation lines.
-[[nodiscard]] Line read_line(std::string_view markup, const Vocabulary& vocabulary);
+// Reads a line as a command if its arguments fit a verb, and as free text otherwise. `markup` may
+// include continuation lines. `listed` says that the line is an item of a list of tasks.
+[[nodiscard]] Line read_line(std::string_view markup, const Vocabulary& vocabulary,
+                             bool listed = false);
 
 // Returns plain text for a button that runs `commands`. The names of mentioned users come from
 // `input`, the markup that was typed. REQUIRES at least one command.

@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/incident/english/words.h"
 #include "slack/incident/grammar/readers.h"
-#include "slack/incident/grammar/words.h"
 
 namespace slack::incident::grammar {
 namespace {
@@ -76,7 +76,8 @@ Match read_page(const Call& call) {
   if (!alone && rest[1].kind != Kind::kColon) return std::nullopt;
   const auto is_near = [&](const std::string& name) { return one_edit_apart(rest[0].key, name); };
   const auto others = std::stable_partition(names.begin(), names.end(), is_near);
-  const bool likely = alone || others != names.begin() || is(rest[0], "oncall on-call");
+  const bool likely = (alone && call.input.from_person()) || others != names.begin() ||
+                      is(rest[0], "oncall on-call");
   return likely ? ask_whom_to_page(call, names) : std::nullopt;
 }
 
@@ -84,7 +85,7 @@ Match read_acknowledgement(const Call& call) {
   if (skip(call.arguments, "the this it all page pages alert incident").empty()) {
     return Reading{Acknowledge{}};
   }
-  if (pageable_names(call.input).empty()) return std::nullopt;
+  if (!call.input.from_person() || pageable_names(call.input).empty()) return std::nullopt;
   return ask_or_add(call.input, {Acknowledge{}}, "Do you want to acknowledge the page?");
 }
 
@@ -93,7 +94,7 @@ Match read_on_call_question(const Input& input, Tokens tokens) {
   const bool apart = tokens.size() > 1 && is(tokens[0], "on") && is(tokens[1], "call");
   if (!apart && (tokens.empty() || !is(tokens[0], "oncall on-call"))) return std::nullopt;
   const bool complete = skip(tokens.subspan(apart ? 2 : 1), "right now today").empty();
-  return complete && !pageable_names(input).empty() ? Match(Reading{OnCall{}}) : std::nullopt;
+  return complete && input.from_person() ? Match(Reading{OnCall{}}) : std::nullopt;
 }
 
 Match read_on_call(const Call& call) {
@@ -121,7 +122,8 @@ Match read_on_call(const Call& call) {
     return Reading{std::move(command)};
   }
   if (!gives && !command.user) {
-    if (schedules.empty() || !skip(tokens.subspan(1)).empty()) return std::nullopt;
+    if (!call.input.from_person() || schedules.empty() || !skip(tokens.subspan(1)).empty())
+      return std::nullopt;
     return ask_or_add(call.input, {OnCall{}},
                       "There is no schedule " + in_quotes(tokens[0].raw) + '.');
   }

@@ -1,7 +1,7 @@
 #include <algorithm>
 
+#include "slack/incident/english/words.h"
 #include "slack/incident/grammar/task_phrase.h"
-#include "slack/incident/grammar/words.h"
 #include "slack/text/ascii.h"
 
 namespace slack::incident::grammar {

@@ -1,11 +1,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/incident/english/words.h"
 #include "slack/incident/grammar/description.h"
 #include "slack/incident/grammar/help.h"
 #include "slack/incident/grammar/readers.h"
 #include "slack/incident/grammar/verbs.h"
-#include "slack/incident/grammar/words.h"
 #include "slack/text/ascii.h"
 
 namespace slack::incident::grammar {
@@ -128,6 +128,8 @@ Match read_filter(const Input& input, Tokens tokens, bool has_verb) {
   if (!apply_scopes(filter.scopes, filter.list)) return std::nullopt;
   if (!filter.rest.empty()) {
     const bool first = filter.rest.data() == tokens.data();
+    const bool incidents = is(filter.rest[0], "incidents") && skip(filter.rest.subspan(1)).empty();
+    if (incidents && input.from_person()) return Reading{Show{Report::kIncidents}};
     if (!has_verb && !first) return std::nullopt;
     if (const std::optional<List> list = corrected(filter, statuses))
       return ask_or_add(input, {*list});
@@ -191,7 +193,7 @@ Match read_note(const Call& call) {
 
 Match read_history(const Call& call) {
   ShowTimeline show;
-  Tokens rest = skip(call.arguments, "of for the task incident");
+  Tokens rest = skip(call.arguments, "of for the task incident so far");
   if (!rest.empty() && rest.front().kind == Kind::kWord) show.task = parse_ref(rest.front().key);
   if (show.task) rest = skip(rest.subspan(1));
   if (const std::optional<std::uint32_t> page = page_at(rest)) {

@@ -69,6 +69,23 @@ struct Call {
 // Whether the tokens are only padding, or words such as "this incident".
 [[nodiscard]] bool means_incident(Tokens tokens);
 
+// --- line.cc ---
+
+[[nodiscard]] Match read_command(const Input& input, Tokens tokens);
+
+// --- free_text.cc ---
+
+// Reads what a person typed if it is no command. `add` is the task that the line would become.
+[[nodiscard]] Reading read_free_text(const Input& input, Tokens tokens, Add add);
+
+// --- guesses.cc ---
+
+// Returns the likeliest first. If the tokens read as a task, only clear references count.
+// REQUIRES at least one token.
+[[nodiscard]] Commands guess_commands(const Input& input, Tokens tokens, bool is_task);
+// The open task that has most of its words among the tokens.
+[[nodiscard]] std::optional<TaskRef> task_described_by(const Input& input, Tokens tokens);
+
 // --- exact.cc ---
 //
 // The exact forms, which can express any text and any combination of incident fields. to_text()

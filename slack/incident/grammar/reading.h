@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "slack/incident/english/tokens.h"
 #include "slack/incident/grammar/grammar.h"
-#include "slack/incident/grammar/tokens.h"
 
 namespace slack::incident::grammar {
 
@@ -33,6 +33,7 @@ struct Input {
   [[nodiscard]] bool has_task(const TaskRef& task) const {
     return !vocabulary.has_task || vocabulary.has_task(task);
   }
+  [[nodiscard]] bool from_person() const { return vocabulary.source != Source::kProgram; }
 };
 
 // `message` is markup. Each option is one command.

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "slack/incident/grammar/words.h"
+#include "slack/incident/english/words.h"
+#include "slack/incident/grammar/readers.h"
 #include "slack/text/ascii.h"
 
 namespace slack::incident::grammar {
@@ -247,6 +248,12 @@ Match read_with_rest(const Input& input, const Phrase& phrase, Tokens tokens, bo
                             has_action(phrase, Action::kDone) || shape_of(phrase) == Shape::kEdit ||
                             (phrase.verb != nullptr && names_changes(phrase));
   if (!command_like) return std::nullopt;
+  const bool assigns = shape_of(phrase) == Shape::kAssign || shape_of(phrase) == Shape::kReassign;
+  if (assigns && !names_changes(phrase) && phrase.rest.size() <= 2) {
+    return ask_or_add(input, {},
+                      "I can't tell who " + in_quotes(text_of(phrase.rest)) +
+                          " is. Type `@`, and pick them from Slack's list.");
+  }
   return ask_about_prose(input, phrase, tokens);
 }
 
@@ -270,7 +277,15 @@ Match read_without_tasks(const Input& input, const Phrase& phrase) {
       rest.empty() && (has_named_verb(phrase) || (phrase.verb == nullptr && phrase.rest.empty() &&
                                                   !phrase.marks.unassign.empty()));
   if (!reports && !incomplete) return std::nullopt;
-  return ask_or_add(input, {List{}}, "Which task do you mean? Include its number from the list.");
+  Commands options{List{}};
+  if (const auto task = task_described_by(input, input.line); task && reports) {
+    options.insert(options.begin(), TaskAction{Action::kDone, {*task}});
+  } else if (is(input.line.front(), "close") && !reports) {
+    return ask_or_add(input, {SetIncident{.phase = std::string(kResolved)}, List{}},
+                      "Do you want to resolve the incident? To finish a task, add its number.");
+  }
+  return ask_or_add(input, std::move(options),
+                    "Which task do you mean? Include its number from the list.");
 }
 
 }  // namespace

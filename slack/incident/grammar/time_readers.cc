@@ -3,9 +3,9 @@
 #include <span>
 #include <utility>
 
+#include "slack/incident/english/words.h"
 #include "slack/incident/grammar/readers.h"
 #include "slack/incident/grammar/verbs.h"
-#include "slack/incident/grammar/words.h"
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "crdt/base/check.h"
+#include "slack/incident/english/words.h"
 #include "slack/incident/grammar/message.h"
 #include "slack/incident/grammar/readers.h"
 #include "slack/incident/grammar/verbs.h"
-#include "slack/incident/grammar/words.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"

@@ -4,14 +4,14 @@
 #include <map>
 
 #include "crdt/base/check.h"
-#include "slack/incident/grammar/words.h"
+#include "slack/incident/english/words.h"
 
 namespace slack::incident::grammar {
 namespace {
 
 constexpr Verb kVerbTable[] = {
     {Section::kTasks, Shape::kDescription, "add +", "", "add TEXT [@user] [!status]",
-     "Add a task. The word `add` is optional.",
+     "Add a task. The word `add` is optional if the text reads as one.",
      "With `add`, the text always becomes a task, even if it looks like a command. Each line is "
      "one task. `add` alone opens a form."},
     {Section::kTasks, Shape::kFilter, "list ls", "show view board", "list [FILTER] [page N]",
@@ -72,7 +72,8 @@ constexpr Verb kVerbTable[] = {
      "`role comms none` clears the role. A name of several words needs a colon: `role customer "
      "liaison: @ann`."},
     {Section::kIncident, Shape::kNote, "note", "comment", "note [3] TEXT",
-     "Add a note to the timeline, or to a task.", "A note can have several lines."},
+     "Add a note to the timeline, or to a task.",
+     "All further lines of the message belong to the note."},
     {Section::kIncident, Shape::kHistory, "timeline history", "", "timeline [page N];history 3",
      "Show the timeline, or the history of a task.", "`timeline TEXT` adds a note."},
     {Section::kIncident, Shape::kMoment, "at", "", "at 14:05", "Show the board as it was then.",
@@ -103,6 +104,7 @@ constexpr Verb kVerbTable[] = {
      "optional if there is only one schedule."},
 
     {Section::kOther, Shape::kUndo, "undo", "", "undo", "Revert your latest change."},
+    {Section::kOther, Shape::kIncidents, "incidents", "", "incidents", "List the open incidents."},
     {Section::kOther, Shape::kPeriod, "stats", "statistics", "stats [30d]",
      "Show statistics of this workspace's incidents.",
      "The period is 30 days, or one such as `7d`, `12w`, `6mo`, `1y` or `all`."},

@@ -46,6 +46,7 @@ enum class Shape {
   kUndo,
   kSettings,
   kHealth,
+  kIncidents,
   kWeb,
 };
 

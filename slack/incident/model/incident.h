@@ -13,6 +13,7 @@
 //   i/page/<id>/...   see pages.h
 //   i/visitor/<user>  present if the user has changed the incident from outside its channel
 //   i/channel         the name of the channel, as Slack last reported it
+//   i/origin          an Origin, if the incident was declared in another channel
 //   i/wanted          a ChannelRequest, until the channel exists
 #pragma once
 
@@ -34,6 +35,7 @@ inline constexpr std::string_view kChannelNamePath = "i/channel";
 inline constexpr std::string_view kDeletedPath = "c/deleted";
 inline constexpr std::string_view kDirectPath = "c/direct";
 inline constexpr std::string_view kMergedPath = "c/merged";
+inline constexpr std::string_view kOriginPath = "i/origin";
 inline constexpr std::string_view kSourcesPath = "c/from";
 inline constexpr std::string_view kWantedPath = "i/wanted";
 
@@ -48,6 +50,15 @@ struct ChannelRequest {
   static auto fields(auto& self) {
     return std::tie(self.name, self.is_private, self.user, self.team, self.enterprise);
   }
+};
+
+// Where an incident with a new channel was declared.
+struct Origin {
+  std::string channel;
+  std::string thread;
+  bool gets_link = false;  // Unless the new channel is private.
+
+  static auto fields(auto& self) { return std::tie(self.channel, self.thread, self.gets_link); }
 };
 
 // Valid until the document changes.

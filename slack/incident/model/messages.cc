@@ -4,6 +4,7 @@
 #include "slack/feature/packed.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/outbound/markup.h"
+#include "slack/outbound/mrkdwn.h"
 #include "slack/outbound/web_api.h"
 
 namespace slack::incident {
@@ -30,9 +31,11 @@ MessageContent content_of(const UserMessage& message) {
   // With four bytes per character, both the markup and its plain text fit into a field.
   constexpr std::size_t kShownMax = 2000;
   constexpr std::size_t kCharsMax = 3000;
-  return {is_slack_id(message.user) ? message.user : "",
-          shorten(to_markup(message.text), kShownMax, kCharsMax),
-          is_ts(message.thread_ts) ? message.thread_ts : ""};
+  constexpr std::size_t kAppNameCharsMax = 80;
+  return {.author = is_slack_id(message.user) ? message.user : "",
+          .text = shorten(to_markup(message.text), kShownMax, kCharsMax),
+          .thread_ts = is_ts(message.thread_ts) ? message.thread_ts : "",
+          .app = shorten(to_markup(escape(message.app)), kAppNameCharsMax, 2 * kAppNameCharsMax)};
 }
 
 crdt::WallTime time_of_ts(std::string_view ts) {

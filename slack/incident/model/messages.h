@@ -25,9 +25,10 @@ struct MessageContent {
   std::string thread_ts{};
   crdt::WallTime edited{};  // The epoch for the original text.
   bool deleted = false;
+  std::string app{};  // Markup: the name of the app that posted it.
 
   static auto fields(auto& self) {
-    return std::tie(self.author, self.text, self.thread_ts, self.edited, self.deleted);
+    return std::tie(self.author, self.text, self.thread_ts, self.edited, self.deleted, self.app);
   }
 };
 

@@ -12,6 +12,8 @@
 //   recheck                  present while Slack has to be asked for the members
 //   workspace                the Tenant that the default workspace turned out to be
 //   absent                   the app cannot join the channel: the user to tell
+//   topic                    present until the new channel's topic has been set
+//   invited/<user>           an Invitation: the result of inviting the user
 //   refused                  Slack's error, if it would not create the incident's channel
 #pragma once
 
@@ -39,6 +41,7 @@ inline constexpr std::string_view kRecheckPath = "recheck";
 inline constexpr std::string_view kWorkspacePath = "workspace";
 inline constexpr std::string_view kAbsentPath = "absent";
 inline constexpr std::string_view kRefusedPath = "refused";
+inline constexpr std::string_view kTopicWantedPath = "topic";
 
 // Slack is asked about the channel again when the incident changes this long after `looked_up`. An
 // event normally reports that a channel has become private, but events can be lost.
@@ -55,8 +58,9 @@ struct Delivery {
   std::string to;  // A channel or a user.
   crdt::WallTime time;
   std::string notices{};  // The notices that it covers, eight bytes each. Empty for a summary.
+  std::string thread{};
 
-  static auto fields(auto& self) { return std::tie(self.to, self.time, self.notices); }
+  static auto fields(auto& self) { return std::tie(self.to, self.time, self.notices, self.thread); }
 
   [[nodiscard]] std::vector<NoticeId> notice_ids() const;
 };

@@ -62,6 +62,12 @@ void write_own_tasks(MessageBuilder& out, const std::string& user,
 
 }  // namespace
 
+Message draw_open_incidents(const std::vector<HomeEntry>& entries, const Settings& settings) {
+  MessageBuilder out;
+  write_open_incidents(out, entries, settings);
+  return out.finish();
+}
+
 Message draw_home(const std::string& user, const std::vector<HomeEntry>& entries,
                   const Settings& settings) {
   MessageBuilder out;

@@ -17,6 +17,8 @@ struct HomeEntry {
   bool member = false;  // Only members see a channel's tasks.
 };
 
+[[nodiscard]] Message draw_open_incidents(const std::vector<HomeEntry>& entries,
+                                          const Settings& settings);
 [[nodiscard]] Message draw_home(const std::string& user, const std::vector<HomeEntry>& entries,
                                 const Settings& settings);
 

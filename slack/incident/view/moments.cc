@@ -26,7 +26,8 @@ std::vector<Moment> message_moments(const TimelineSource& source, std::size_t ch
     if (!message.pinned || (message.content && message.content->deleted)) continue;
     const MessageContent content = message.content.value_or(MessageContent{});
     const std::string url = escape(permalink(source, message.ts, content.thread_ts));
-    const std::string author = content.author.empty() ? "An app" : mention(content.author);
+    std::string author = content.author.empty() ? "An app" : mention(content.author);
+    if (!content.app.empty()) author = "The app " + excerpt(content.app);
     std::string text = "📌 ";
     if (content.text.empty()) {
       text.append("<").append(url).append("|A message> was pinned");

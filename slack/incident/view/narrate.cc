@@ -186,7 +186,7 @@ class DeedWriter {
 
   std::string other_phrase(const Event& event) {
     using enum EventType;
-    const auto text = [&] { return in_quotes(event.after, narrator_.note_chars_max); };
+    const auto text = [&] { return "“" + passage(event.after, narrator_.note_chars_max) + "”"; };
     const auto until = crdt::number_in<std::uint32_t>(event.after);
     switch (event.type) {
       case kNoteAdded:

@@ -39,9 +39,13 @@ std::string escaped(std::string_view plain, std::size_t chars_max) {
   return out;
 }
 
-std::string excerpt(std::string_view markup, std::size_t shown_max) {
+std::string passage(std::string_view markup, std::size_t shown_max) {
   constexpr std::size_t kLinkCharsMax = 800;  // Room for a dashboard's address.
-  std::string out = shorten(markup, shown_max, shown_max + kLinkCharsMax);
+  return shorten(markup, shown_max, shown_max + kLinkCharsMax);
+}
+
+std::string excerpt(std::string_view markup, std::size_t shown_max) {
+  std::string out = passage(markup, shown_max);
   std::ranges::replace(out, '\n', ' ');
   return out;
 }

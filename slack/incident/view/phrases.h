@@ -20,7 +20,9 @@ namespace slack::incident {
 [[nodiscard]] std::string capitalized(std::string text);
 // Escapes plain text and limits it to `chars_max` characters.
 [[nodiscard]] std::string escaped(std::string_view plain, std::size_t chars_max);
-// Shortens markup for use within a sentence, and puts it on one line.
+// Shortens markup for use within a sentence.
+[[nodiscard]] std::string passage(std::string_view markup, std::size_t shown_max);
+// Like passage(), but on one line.
 [[nodiscard]] std::string excerpt(std::string_view markup, std::size_t shown_max = 120);
 [[nodiscard]] std::string in_quotes(std::string_view markup, std::size_t shown_max = 120);
 

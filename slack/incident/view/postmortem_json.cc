@@ -40,7 +40,7 @@ class JsonExporter {
   }
 
   Json text(std::string_view markup) const {
-    return or_null(to_named_text(markup, source_.name_of));
+    return or_null(to_named_lines(markup, source_.name_of));
   }
 
   Json person(std::string_view id) const {

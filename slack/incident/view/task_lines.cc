@@ -109,8 +109,12 @@ std::string incident_facts(const Incident& incident) {
 
 std::string update_line(const Incident& incident) {
   if (incident.update.value().empty()) return {};
-  return "&gt; " + excerpt(incident.update.value(), 500) + " — " +
-         mention(incident.update.shown->stamp.author) + ", " + local_time(incident.update.time());
+  std::string quotation = "&gt; ";
+  for (const char c : passage(incident.update.value(), 500)) {
+    c == '\n' ? quotation.append("\n&gt; ") : quotation.append(1, c);
+  }
+  return shorten(quotation, 600, 1400) + " — " + mention(incident.update.shown->stamp.author) +
+         ", " + local_time(incident.update.time());
 }
 
 TaskCounts count_tasks(const TaskList& list, const StatusSet& statuses) {

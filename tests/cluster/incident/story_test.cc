@@ -153,7 +153,8 @@ class IncidentStory : public testing::Test {
     ASSERT_EQ(team.boards().size(), 1U);
     EXPECT_EQ(team.boards()[0].ts, board_ts);
     EXPECT_THAT(team.boards()[0].blocks, Not(HasSubstr("This side of a split")));
-    EXPECT_EQ(team.posted(kAnnouncements).size(), 1U);
+    EXPECT_EQ(containing(team.posted(kAnnouncements), "<#").size(), 1U);
+    EXPECT_EQ(containing(team.posted(kAnnouncements), "The severity is now").size(), 1U);
     for (const char* change :
          {"declared the incident", "took the lead role", "the comms role", "from SEV2 to SEV1",
           "ran the customer-impact playbook", "finished #1", "to identified", "finished #2",

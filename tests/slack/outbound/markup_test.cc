@@ -81,7 +81,7 @@ TEST(Markup, ConvertsToMarkdown) {
   EXPECT_EQ(to_markdown("see!<https://a.example/(x)?a&amp;b|a [b]>", name_in_test),
             "see\\![a \\[b\\]](https://a.example/%28x%29?a&b)");
   EXPECT_EQ(to_markdown("# a|b\n&lt;i&gt; _x_ max_conns `c`", name_in_test),
-            "\\# a\\|b \\<i\\> \\_x\\_ max_conns \\`c\\`");
+            "\\# a\\|b<br>\\<i\\> \\_x\\_ max_conns \\`c\\`");
   EXPECT_EQ(to_markdown("    1. a  ", name_in_test), "1\\. a");
   EXPECT_EQ(to_markdown("- a", name_in_test), "\\- a");
   EXPECT_EQ(to_named_text("<@U1> &amp; <@U2> <https://a.example|b>", name_in_test),

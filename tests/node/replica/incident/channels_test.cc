@@ -41,7 +41,7 @@ TEST(IncidentChannels, MergeWhatTwoWorkspacesBeganOnBothSidesOfAPartition) {
   team.split_off(2);
   team.ir("add first", "U1", 0);
   team.slack.setup().other_team = "T2";
-  team.ir("declare Down\nsecond", "U2", 2);
+  team.ir("declare Down\nadd second", "U2", 2);
   team.run();
   team.cluster.heal();
   team.run(40s);

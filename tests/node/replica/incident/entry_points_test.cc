@@ -5,7 +5,7 @@ namespace {
 
 TEST(IncidentButtons, AnswerAQuestionOnceAndReplaceIt) {
   Team team;
-  team.ir("one\ntwo");
+  team.ir("add one\ntwo");
   const std::string question = team.ir("2 hosts are down");
   ASSERT_THAT(question, HasSubstr("Nothing was changed"));
   const auto first = team.slack.client().press(team.now(), "U1", question, "button:0");
@@ -18,7 +18,7 @@ TEST(IncidentButtons, AnswerAQuestionOnceAndReplaceIt) {
 
 TEST(IncidentButtons, UndoAndRedo) {
   Team team;
-  const std::string added = team.ir("oops");
+  const std::string added = team.ir("add oops");
   EXPECT_THAT(team.press(added, "Undo"), HasSubstr("You removed #1"));
   EXPECT_THAT(team.ir("list"), HasSubstr("No tasks yet"));
   team.act(team.slack.client().press_in_channel(team.now(), "U1", "Undo this"), 2);
@@ -167,7 +167,7 @@ TEST(IncidentMessages, JoinTheTimelineAndFollowEditsAndDeletions) {
 TEST(IncidentExport, HasNamesDurationsAndLinksAndKeepsTextAsText) {
   Team team;
   team.ir("declare Down | <b>now</b> sev 2 <@U2>");
-  team.ir("see <https://g.example/d|the graph> &lt;img src=x&gt; | *all* <@U3>\ntwo");
+  team.ir("add see <https://g.example/d|the graph> &lt;img src=x&gt; | *all* <@U3>\ntwo");
   team.run(120s);
   team.ir("done 1", "U3");
   team.ir("resolve", "U2");

@@ -155,7 +155,7 @@ TEST(IncidentReminders, FireOnceDuringAPartition) {
 
 TEST(IncidentNotices, BecomeOneDigestAfterAnOutage) {
   Team team;
-  team.ir("one\ntwo\nthree");
+  team.ir("add one\ntwo\nthree");
   team.run();
   team.slack.refuse("chat.postMessage", "service_unavailable");
   for (const char* text : {"done 1", "done 2", "sev 1", "reopen 1"}) {

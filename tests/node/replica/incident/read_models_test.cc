@@ -103,7 +103,7 @@ TEST_F(ReadModels, CountTheEventsOfMergedIncidentsUnderTheOneThatRemains) {
   team.ir("add first", "U1", 0);
   team.run(2s);
   team.slack.setup().other_team = "T2";
-  team.ir("declare Down\nsecond", "U2", 2);
+  team.ir("declare Down\nadd second", "U2", 2);
   EXPECT_EQ(rows("m", 2), "T2/C1,1");
   team.cluster.heal();
   team.run(40s);

@@ -82,7 +82,7 @@ TEST(TaskCommands, ShowsOneTaskInFull) {
 
 TEST(TaskCommands, RemovesRestoresAndReordersTasks) {
   Channel a('a');
-  a.type("one\ntwo\nthree");
+  a.type("add one\ntwo\nthree");
   a.type("remove 1");
   EXPECT_THAT(a.type("list all").reply, Not(HasSubstr("one")));
   EXPECT_THAT(a.type("done 1").reply, HasSubstr("#1 has been removed"));

@@ -83,7 +83,8 @@ TEST(Rewind, ReadsTheEntriesOfTheFirstRelease) {
   tests::Channel channel('a');
   std::vector<crdt::Bytes> entries;
   std::int64_t second = 1000;
-  for (const char* text : {"add one <@U2>", "two", "1 !red", "take 2", "2: other", "done 1 2"}) {
+  for (const char* text :
+       {"add one <@U2>", "add two", "1 !red", "take 2", "2: other", "done 1 2"}) {
     entries.push_back(channel.type(text, "U1", ++second).entry);
   }
   EXPECT_THAT(shown_at(channel.document, entries, 1001), ElementsAre("1 assigned one [U2]"));

@@ -203,7 +203,7 @@ TEST(Grammar, LabelsChoices) {
   const Ask ask = std::get<Ask>(parsed("done 3 <@U1|ann>").front());
   EXPECT_EQ(ask.choices.at(0).label, "Finish #3");
   EXPECT_EQ(ask.choices.at(1).label, "Finish #3 + Assign #3 to @ann");
-  EXPECT_EQ(ask.choices.back().label, "Add task “done 3”");
+  EXPECT_EQ(ask.choices.back().label, "Add as task");
 }
 
 TEST(Grammar, ListsAndShows) {
@@ -359,14 +359,24 @@ TEST(Grammar, ReadsSeveralLines) {
   EXPECT_EQ(parsed("fix dns @ann\n  in eu\n<https://a.example>\n!red\nsev 2"),
             (Parsed{Add{"fix dns\n  in eu\n<https://a.example>", {"@ann"}, "red"},
                     SetIncident{.severity = "2"}}));
-  EXPECT_EQ(parsed("note:\nfirst\n\n1: second\n- done 1\ndone 2"),
-            (Parsed{Note{{}, "first\n\n1: second\n- done 1"}, TaskAction{Action::kDone, {{2}}}}));
+  EXPECT_EQ(parsed("sev 2\nnote:\nfirst\n\n1: second\n- done 1\nStatus: resolved\ndone 2"),
+            (Parsed{SetIncident{.severity = "2"},
+                    Note{{}, "first\n\n1: second\n- done 1\nStatus: resolved"},
+                    TaskAction{Action::kDone, {{2}}}}));
   expect_tasks({"run this\n```\ndone 1\ndone 2\n```"});
   expect_offers({{"done 1\nlist", "done 1"},
                  {"done 1\nundo", "done 1"},
                  {"done 1\ndeclare --new x", "done 1"},
                  {"done 1\n3 !rde", "done 1\n3 !red"},
                  {"- fix dns\n- resolve", "add fix dns\nadd resolve"}});
+}
+
+TEST(Grammar, ReadsAMessageThatStartsWithANoteOrAnUpdateAsOneText) {
+  const std::string text = "vendor says\nStatus: resolved\n\ndone 1\n/ir resolve\nadd x";
+  expect_command({"note " + text, "note:\n" + text, "Note\n" + text}, Note{{}, text});
+  expect_command({"update: " + text, "update\n" + text, "status update:\n" + text},
+                 SetIncident{.update = text});
+  expect_command({"resolve: " + text}, SetIncident{.phase = "resolved", .update = text});
 }
 
 TEST(Grammar, UsesTheVocabulary) {

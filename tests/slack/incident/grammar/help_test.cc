@@ -44,7 +44,11 @@ TEST(CommandHelp, ShowsOnlyFormsThatWork) {
       {"[", ""},          {"]", ""},           {"TEXT", "some words"},  {"TITLE", "db down"},
       {"FILTER", "mine"}, {"NAME", "comms"},   {"PHASE", "identified"}, {"VERB", "add"},
       {"N", "2"},         {"!status", "!red"}, {"POLICY", "comms"}};
-  const Vocabulary vocabulary{.on_call_names = [] { return OnCallNames{{"comms"}, {"comms"}}; }};
+  const Vocabulary vocabulary{.on_call_names =
+                                  [] {
+                                    return OnCallNames{{"comms"}, {"comms"}};
+                                  },
+                              .source = Source::kSlashCommand};
   for (const grammar::Verb& verb : grammar::verbs()) {
     for (const std::string_view form : grammar::split(verb.usage, ';')) {
       std::string text(form);

@@ -5,20 +5,20 @@
 #include <cstddef>
 #include <string_view>
 
-#include "slack/incident/grammar/tokens.h"
+#include "slack/incident/english/tokens.h"
 
 namespace slack::incident::grammar {
 
 inline constexpr std::string_view kTaskNouns = "task tasks item items todo todos";
 inline constexpr std::string_view kArticles = "a an the this that";
 inline constexpr std::string_view kCourtesies = "please pls plz thanks thx ty";
-inline constexpr std::string_view kInterjections = "ok okay yes yep hey";
+inline constexpr std::string_view kInterjections = "ok okay yes yep hey hi";
 // Start a request: "@ann can you check the logs".
 inline constexpr std::string_view kRequests = "please pls plz can could would you";
 // Add nothing to a command that is otherwise complete: "mark task 3 as done now".
 inline constexpr std::string_view kFillers =
     "and to is are was has been as now just the it number with for of on over back i i'm i'll "
-    "i've we";
+    "i've we both";
 // A user after one of these is part of the sentence: "escalate to @ann".
 inline constexpr std::string_view kPrepositions =
     "about after against and at before behind by cc for from like of on or per than to via w/ with "

@@ -1,9 +1,9 @@
-#include "slack/incident/grammar/tokens.h"
+#include "slack/incident/english/tokens.h"
 
 #include <algorithm>
 
-#include "slack/incident/grammar/command.h"
-#include "slack/incident/grammar/words.h"
+#include "slack/incident/english/words.h"
+#include "slack/incident/vocabulary/me.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/ascii.h"
 #include "slack/text/unicode.h"

@@ -1,4 +1,4 @@
-#include "slack/incident/grammar/words.h"
+#include "slack/incident/english/words.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,0 +1,133 @@
+// What becomes of text that a person typed and that is no command.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <fstream>
+#include <map>
+#include <nlohmann/json.hpp>
+
+#include "tests/slack/incident/grammar/expectations.h"
+#include "tests/support/places.h"
+
+namespace slack::incident::grammar_cases {
+namespace {
+
+// `typed` starts with "/ir " or "@Muster ". Returns the command, or "? " and the first button's.
+std::string result_of(std::string_view typed) {
+  const Source source = typed.starts_with('/') ? Source::kSlashCommand : Source::kMention;
+  const Command command = parse(typed.substr(typed.find(' ')), tests::three_tasks(source)).front();
+  const Ask* ask = std::get_if<Ask>(&command);
+  if (ask == nullptr) return to_text(command);
+  const auto adds = [](const Choice& choice) { return choice.command.starts_with("add "); };
+  EXPECT_TRUE(std::ranges::any_of(ask->choices, adds)) << typed;
+  return ask->choices.empty() ? "?" : "? " + ask->choices[0].command;
+}
+
+// Each result starts with the given text.
+void expect_results(const std::vector<std::pair<std::string, std::string>>& cases) {
+  for (const auto& [typed, result] : cases) {
+    EXPECT_THAT(result_of(typed), testing::StartsWith(result)) << typed;
+  }
+}
+
+TEST(FreeTextRules, AddWhatReadsAsATask) {
+  for (const char* typed : {"/ir disk full on db-3 @ann",
+                            "/ir purge the queue",
+                            "/ir page loads slowly",
+                            "/ir disk full",
+                            "/ir db-3 is down",
+                            "/ir the cache is cold @ann",
+                            "/ir wait for DNS",
+                            "/ir rollback @ann",
+                            "/ir make sure backups are running",
+                            "/ir write the incident report",
+                            "/ir add monitoring",
+                            "/ir scale the workers to 3",
+                            "@Muster restart 2 pods",
+                            "@Muster frobnicate the widget",
+                            "@Muster disk full on db-3 @ann",
+                            "@Muster we need to rotate the keys",
+                            "@Muster todo: new certificate",
+                            "@Muster @ann can you check the logs?",
+                            "@Muster add thanks",
+                            "@Muster - is it down?"}) {
+    EXPECT_THAT(result_of(typed), testing::StartsWith("add ")) << typed;
+  }
+}
+
+TEST(FreeTextRules, ChangeNothingForChatterOrFacts) {
+  for (const char* typed :
+       {"@Muster thanks!", "@Muster thank you :pray:", "@Muster hi", "@Muster ok",
+        "@Muster :+1:", "@Muster good bot", "@Muster are you there?", "@Muster not resolved yet",
+        "@Muster disk full", "/ir dns", "/ir nice work @ann", "/ir invite @dee",
+        "/ir assign 1 to dee"}) {
+    EXPECT_THAT(result_of(typed), testing::StartsWith("? add ")) << typed;
+  }
+  for (const char* typed :
+       {"/ir summary: card payments fail since 14:02", "/ir impact: about 1200 orders lost",
+        "/ir root cause: pool exhausted by deploy 4127", "/ir deploy 4127 failed",
+        "@Muster fyi error rate is down to 2%"}) {
+    EXPECT_THAT(result_of(typed), testing::StartsWith("? note")) << typed;
+  }
+}
+
+TEST(FreeTextRules, AnswerQuestionsAndReportNames) {
+  expect_results({{"@Muster who's on 3?", "show 3"},
+                  {"@Muster what's left to do", "list"},
+                  {"@Muster any updates?", "status"},
+                  {"@Muster catch me up", "status"},
+                  {"@Muster how do I add a task?", "help add"},
+                  {"@Muster what can you do", "help"},
+                  {"/ir who's on 3?", "? show 3"},
+                  {"/ir summary", "status"},
+                  {"/ir roles", "status"},
+                  {"/ir actions", "list"},
+                  {"/ir follow-ups", "list"},
+                  {"/ir incidents", "incidents"},
+                  {"/ir list incidents", "incidents"},
+                  {"/ir new", "declare"}});
+}
+
+TEST(FreeTextRules, RunClearNewsAndOfferTheLikelyCommandOtherwise) {
+  expect_results({{"/ir identified: expired cert", "status identified: expired cert"},
+                  {"/ir resolved - cert was renewed", "resolve: cert was renewed"},
+                  {"@Muster mark this incident as resolved", "resolve"},
+                  {"@Muster we're monitoring now", "status monitoring"},
+                  {"@Muster @dee is taking over as IC", "lead @dee"},
+                  {"@Muster I'm taking over as IC from @ann", "? lead @me"},
+                  {"/ir handover @dee", "? lead @dee"},
+                  {"@Muster I'll handle comms", "? role comms @me"},
+                  {"/ir rename Checkout and cart are down", "? title: Checkout and cart"},
+                  {"/ir new Database is down", "? declare Database is down"},
+                  {"/ir create incident Site is down sev 1", "? declare Site is down sev 1"},
+                  {"/ir close", "? resolve"},
+                  {"/ir end", "? resolve"},
+                  {"/ir cancel incident", "? resolve"},
+                  {"@Muster false alarm", "? resolve"},
+                  {"/ir mitigated", "? status monitoring"},
+                  {"@Muster it's back, reopening", "? reopen"},
+                  {"@Muster don't close 3 yet", "? show 3"},
+                  {"@Muster I can't take 2", "? drop 2"},
+                  {"@Muster looking at 1 now", "? take 1"},
+                  {"@Muster roll back api is done", "? done 3"},
+                  {"/ir done page the vendor", "? done 2"},
+                  {"@Muster stop reminding us", "? snooze"},
+                  {"@Muster oops, undo that", "? undo"}});
+}
+
+// The inputs are model-labelled. The rules have been corrected with their help.
+TEST(FreeTextRules, SeparateTheTasksOfASampleFromTheRest) {
+  std::ifstream file(tests::source_dir() + "/tests/slack/incident/grammar/free_text.jsonl");
+  std::map<std::string, int> added;
+  for (std::string line; std::getline(file, line);) {
+    const auto row = nlohmann::json::parse(line);
+    const std::string text = row.at("text");
+    EXPECT_EQ(tests::broken_parse_law(text.substr(text.find(' '))), "") << text;
+    added[row.at("kind")] += result_of(text).starts_with("add ") ? 1 : 0;
+  }
+  EXPECT_GE(added.at("task"), 43);
+  EXPECT_LE(added.at("command") + added.at("conversation"), 3);
+}
+
+}  // namespace
+}  // namespace slack::incident::grammar_cases
