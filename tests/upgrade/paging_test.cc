@@ -10,7 +10,7 @@ namespace {
 constexpr const char* kOnCallFile = R"({
   "people": {"UANN": {"contacts": [{"email": "ann@example.com"}]}},
   "schedules": {"primary": {"zone": "UTC", "layers": [
-    {"start": "2026-01-05T09:00", "period": {"weeks": 1}, "participants": ["UBOB"]}]}},
+    {"start": "2026-01-05T09:00", "period": {"months": 1}, "participants": ["UBOB", "UCY"]}]}},
   "policies": {"checkout": {"steps": [{"notify": [{"schedule": "primary"}], "wait": "1h"}]}}})";
 
 // Peers 0 and 1 never run together, so the data can only travel through the released peer 2.
@@ -23,7 +23,9 @@ TEST_F(Upgrade, AReleasedPeerStoresAndForwardsSchedulesContactsAndPages) {
   start_upgraded(0);
   await_convergence(cluster, {0, 2});
   ASSERT_TRUE(cluster.admin_client(0).ask("POST", "/apply", nlohmann::json::parse(kOnCallFile)));
-  ASSERT_THAT(cluster.reply(0, "C1", "oncall give <@UANN> 2h"), testing::HasSubstr("UANN"));
+  const std::string end = get(0, "/schedules/primary/on-call")["until"];
+  const nlohmann::json shift{{"person", "UANN"}, {"end", end}};
+  ASSERT_TRUE(cluster.admin_client(0).ask("POST", "/api/v1/schedules/primary/overrides", shift));
   ASSERT_THAT(cluster.reply(0, "C1", "declare Checkout is down"), testing::HasSubstr("declared"));
   ASSERT_THAT(cluster.reply(0, "C1", "page checkout"), testing::HasSubstr("checkout"));
   const std::string id = get(0, "/incidents")["incidents"][0]["id"];
