@@ -1,4 +1,4 @@
-// Decides what happens to a line that is no command. docs/reference/commands.md has the rules.
+// Decides what happens to a line that is not a command. See docs/reference/commands.md.
 #include <algorithm>
 #include <utility>
 

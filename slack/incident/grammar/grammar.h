@@ -24,7 +24,7 @@ struct OpenTask {
 };
 
 enum class Source {
-  kProgram,  // It cannot press a button, so text that is no command becomes a task.
+  kProgram,  // It cannot press a button, so text that is not a command becomes a task.
   kSlashCommand,
   kMention,  // Or a direct message. It is usually conversation.
 };

@@ -75,7 +75,7 @@ struct Call {
 
 // --- free_text.cc ---
 
-// Reads what a person typed if it is no command. `add` is the task that the line would become.
+// Reads a line from a person that is not a command. `add` is the task that it would become.
 [[nodiscard]] Reading read_free_text(const Input& input, Tokens tokens, Add add);
 
 // --- guesses.cc ---

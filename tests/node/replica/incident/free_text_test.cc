@@ -1,4 +1,4 @@
-// What Slack shows for text that is no command, and for text of several lines.
+// What Slack shows for text that is not a command, and for text of several lines.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-// What becomes of text that a person typed and that is no command.
+// What becomes of text that a person typed and that is not a command.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
