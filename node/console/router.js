@@ -23,12 +23,19 @@ export function currentRoute() {
   return { parts, query: new URLSearchParams(query.join("?")) };
 }
 
+/** The address of the open page. "hashchange" fires some time after the address has changed. */
+let pageAddress = location.hash;
+window.addEventListener("hashchange", () => (pageAddress = location.hash));
+
 /**
- * Changes the address without opening a page or adding to the browser's history.
+ * Changes the address without opening a page or adding to the browser's history. Does nothing if
+ * the user has just gone to another page.
  * @param {string} path
  * @param {Query} [query]
  */
 export function replaceAddress(path, query = {}) {
   const hash = `#${path}${queryString(query)}`;
-  if (hash !== location.hash) history.replaceState(null, "", hash);
+  if (location.hash !== pageAddress || hash === pageAddress) return;
+  history.replaceState(null, "", hash);
+  pageAddress = location.hash;
 }

@@ -167,6 +167,20 @@ test("a long poll that always answers at once does not make the page spin", asyn
   assert.ok(times.length < 20, `${times.length} polls`);
 });
 
+test("a page that reloads its data does not cancel a navigation", async () => {
+  const next = await demo.declare({ title: "Next" });
+  const path = await openNewIncident("Previous");
+  await tab.page.evaluate(
+    async ([from, to]) => {
+      const { replaceAddress } = await import("./router.js");
+      location.hash = to;
+      replaceAddress(from);
+    },
+    [path, next],
+  );
+  await tab.role("heading", "Next").waitFor();
+});
+
 test("charts follow a model's grouping", async () => {
   const plot = (columns, ...cells) =>
     tab.page.evaluate(
