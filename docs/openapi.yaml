@@ -199,6 +199,31 @@ paths:
         '201': {$ref: '#/components/responses/Result'}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /incidents/{workspace}/{key}/timeline/{note}:
+    parameters:
+      - $ref: '#/components/parameters/Workspace'
+      - $ref: '#/components/parameters/Key'
+      - {name: note, in: path, required: true, schema: {type: string}}
+      - $ref: '#/components/parameters/IdempotencyKey'
+    patch:
+      operationId: editNote
+      summary: Replace a note's text
+      x-roles: [responder, operator]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NoteChange'}}}
+      responses:
+        '200': {$ref: '#/components/responses/Result'}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    delete:
+      operationId: removeNote
+      summary: Take a note off the timeline
+      x-roles: [responder, operator]
+      responses:
+        '200': {$ref: '#/components/responses/Result'}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /incidents/{workspace}/{key}/conflicts:
     parameters:
       - $ref: '#/components/parameters/Workspace'
@@ -741,6 +766,9 @@ components:
       properties:
         id: {type: string}
         name: {type: [string, 'null']}
+    Mark:
+      description: Null for a real incident. The others are left out of statistics and read models.
+      enum: [drill, false_alarm, duplicate, null]
     IncidentSummary:
       type: object
       required: [id, title, state, phase, severity, lead, private, channel, started_at, resolved_at,
@@ -760,8 +788,13 @@ components:
         channel:
           description: Null until Slack has created it.
           oneOf: [{$ref: '#/components/schemas/Channel'}, {type: 'null'}]
-        started_at: {type: string, format: date-time}
+        started_at:
+          description: The declaration or an earlier detection, unless it has been corrected.
+          type: string
+          format: date-time
         resolved_at: {type: [string, 'null'], format: date-time}
+        mark: {$ref: '#/components/schemas/Mark'}
+        duplicate_of: {type: [string, 'null']}
         updated_at: {type: string, format: date-time}
         open_tasks: {type: integer}
         total_tasks: {type: integer}
@@ -784,6 +817,8 @@ components:
       properties:
         version: {type: string}
         at: {type: [string, 'null'], format: date-time}
+        declared_at: {type: [string, 'null'], format: date-time}
+        detected_at: {type: [string, 'null'], format: date-time}
         declared_by: {oneOf: [{$ref: '#/components/schemas/Person'}, {type: 'null'}]}
         channel_error:
           description: Why Slack refused to create the channel.
@@ -893,6 +928,13 @@ components:
           description: The type of the first event, such as task.added.
           type: string
         actor: {oneOf: [{$ref: '#/components/schemas/Person'}, {type: 'null'}]}
+        note:
+          description: Present if the entry is a note.
+          type: object
+          required: [id, text]
+          properties:
+            id: {type: string}
+            text: {type: string}
     Result:
       type: object
       required: [incident, task, changed, remarks]
@@ -921,6 +963,19 @@ components:
         phase: {$ref: '#/components/schemas/Phase'}
         roles: {type: object, additionalProperties: {type: [string, 'null']}}
         versions: {$ref: '#/components/schemas/IncidentVersions'}
+        started_at:
+          description: Null takes back the correction, as for the next two.
+          type: [string, 'null']
+          format: date-time
+        detected_at: {type: [string, 'null'], format: date-time}
+        resolved_at:
+          description: A time also resolves an open incident.
+          type: [string, 'null']
+          format: date-time
+        mark: {$ref: '#/components/schemas/Mark'}
+        duplicate_of:
+          description: An incident's id. It implies the mark `duplicate`.
+          type: [string, 'null']
     NewUpdate:
       type: object
       required: [text]
@@ -949,6 +1004,15 @@ components:
       properties:
         text: {type: string, minLength: 1, maxLength: 3000}
         task: {type: string}
+        at:
+          description: The past time that the note is about.
+          type: string
+          format: date-time
+    NoteChange:
+      type: object
+      required: [text]
+      properties:
+        text: {type: string, minLength: 1, maxLength: 3000}
     Choice:
       type: object
       required: [field, choice]

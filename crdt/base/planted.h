@@ -74,6 +74,8 @@ enum class Bug {
   kFailedPageCountsAsSent,
   kPageSentAfterAcknowledgement,
   kStandbySendsAtOnce,
+  kRetryReachesNextIncident,
+  kUndoMovesResolution,
   // node/
   kIdPerStore,
   kEffectsBeforeCommit,

@@ -21,6 +21,13 @@ bool is_board(const slack::fake::ChannelMessage& message) {
   return !id.empty() && id.find('-') == std::string::npos;
 }
 
+// The position of the board's incident among those of its channel, which its buttons carry.
+std::uint32_t number_of(const slack::fake::ChannelMessage& board) {
+  const json blocks = json::parse(board.blocks);
+  const json& button = blocks.at(blocks.size() - 2).at("elements").at(0);
+  return json::parse(button.at("value").get<std::string>()).value("n", 1U);
+}
+
 // Everything but when it was drawn, and by whom where the cluster is not whole.
 json lasting(const std::string& blocks, bool whole) {
   json all = json::parse(blocks);
@@ -37,11 +44,11 @@ json lasting(const std::string& blocks, bool whole) {
 // What is wrong with one board; empty where nothing is.
 std::string judge(const slack::fake::ChannelMessage& board, const crdt::Document& document,
                   std::size_t peers) {
-  if (!board.pinned) return "has a board that is not pinned";
   slack::incident::Outlook outlook;
   outlook.peers = outlook.seen = peers;
   const auto drawn =
-      slack::incident::draw_board(document, {}, slack::incident::Settings::standard(), outlook);
+      slack::incident::draw_board(document, slack::incident::ChannelId().numbered(number_of(board)),
+                                  slack::incident::Settings::standard(), outlook);
   const json shown = lasting(board.blocks, peers > 0);
   const json wanted = lasting(drawn.text.blocks, peers > 0);
   if (shown == wanted) return "";
@@ -49,7 +56,7 @@ std::string judge(const slack::fake::ChannelMessage& board, const crdt::Document
 }
 
 std::string judge(const std::vector<const slack::fake::ChannelMessage*>& boards,
-                  const crdt::Document& document, const BoardsWanted& wanted) {
+                  const crdt::Document& document, bool followed, const BoardsWanted& wanted) {
   const std::size_t tasks = slack::incident::read_tasks(document).tasks.size();
   const bool declared = slack::incident::read_incident(document, {}).declared;
   if (boards.empty()) return tasks == 0 && !declared ? "" : "has no board";
@@ -58,6 +65,10 @@ std::string judge(const std::vector<const slack::fake::ChannelMessage*>& boards,
   }
   std::string wrong;
   for (const slack::fake::ChannelMessage* board : boards) {
+    if (board->pinned == followed) {
+      wrong = followed ? "keeps an earlier board pinned" : "has a board that is not pinned";
+      continue;
+    }
     wrong = judge(*board, document, wanted.peers);
     for (std::size_t peers = 1; peers <= wanted.earlier_peers_max && !wrong.empty(); ++peers) {
       if (judge(*board, document, peers).empty()) wrong.clear();
@@ -95,16 +106,19 @@ std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& stor
   const auto read =
       repository.scan_documents([&](const std::string& key, const crdt::Document& document) {
         if (!wrong.empty() || !key.starts_with(prefix)) return;
-        const auto incident =
-            slack::incident::read_incident(document, *slack::incident::ChannelId::from_key(key));
+        const auto id = slack::incident::ChannelId::from_key(key).value();
+        const auto incident = slack::incident::read_incident(document, id);
         if (!incident.channel || incident.merged_into) return;
         const std::string& channel = incident.channel->channel;
         if (wanted.channels && !wanted.channels->contains(channel)) return;
         std::vector<const slack::fake::ChannelMessage*> boards;
+        bool followed = false;
         for (const slack::fake::ChannelMessage& message : slack.messages(channel)) {
-          if (is_board(message)) boards.push_back(&message);
+          if (!is_board(message)) continue;
+          if (number_of(message) == id.number()) boards.push_back(&message);
+          followed = followed || number_of(message) == id.number() + 1;
         }
-        const std::string found = judge(boards, document, wanted);
+        const std::string found = judge(boards, document, followed, wanted);
         if (!found.empty()) wrong.append(channel).append(" ").append(found);
       });
   store.abort();

@@ -12,9 +12,11 @@
 #include "crdt/repository/repository.h"
 #include "node/state/records.h"
 #include "slack/feature/field_write.h"
+#include "slack/feature/timeline_key.h"
 #include "slack/incident/grammar/grammar.h"
 #include "slack/incident/model/events.h"
 #include "slack/incident/model/tasks.h"
+#include "slack/incident/vocabulary/channel_key.h"
 #include "slack/incident/vocabulary/status_set.h"
 
 namespace simulation {
@@ -150,10 +152,16 @@ Outline outline_of(node::Store& store) {
 
 std::map<crdt::RequestId, std::size_t> StoreView::told(std::string_view except) const {
   std::map<crdt::RequestId, std::size_t> counts;
+  std::map<std::pair<crdt::RequestId, std::uint32_t>, std::size_t> by_incident;
   for (const auto& [key, value] : timeline) {
     if (slack::incident::is_activity(value) || is_receipt(key)) continue;
     if (!except.empty() && key.starts_with(except)) continue;
-    if (const auto request = request_of(key)) ++counts[*request];
+    const auto request = request_of(key);
+    if (!request) continue;
+    // Peers that disagree on a channel's current incident each apply a request to their own.
+    const auto incident = slack::incident::ChannelId::from_key(slack::timeline_document(key));
+    const std::size_t count = ++by_incident[{*request, incident ? incident->number() : 1}];
+    counts[*request] = std::max(counts[*request], count);
   }
   return counts;
 }

@@ -35,7 +35,8 @@ struct StoreView {
 
   bool operator==(const StoreView&) const = default;
 
-  // How many timeline records each request has. Omits keys that start with `except`.
+  // How many timeline records each request has, in whichever of a channel's successive incidents
+  // has most. Omits keys that start with `except`.
   [[nodiscard]] std::map<crdt::RequestId, std::size_t> told(std::string_view except = {}) const;
   // What replicas did about each request.
   [[nodiscard]] std::map<crdt::RequestId, std::vector<slack::incident::Detail>> details() const;

@@ -18,6 +18,19 @@ bool IncidentEvidence::was_refused(std::string_view method, std::string_view to,
   });
 }
 
+std::vector<Series> IncidentEvidence::series() const {
+  std::map<slack::incident::ChannelId, Series> by_first;
+  for (const StoredIncident& incident : incidents) {
+    if (!incident.document.empty()) by_first[incident.id().numbered(1)].push_back(&incident);
+  }
+  std::vector<Series> all;
+  for (auto& [first, series] : by_first) {
+    std::ranges::sort(series, {}, [](const StoredIncident* one) { return one->id().number(); });
+    all.push_back(std::move(series));
+  }
+  return all;
+}
+
 std::optional<crdt::Document> stored_document(node::Store& store, const std::string& key) {
   crdt::Repository repository;
   repository.use(store.begin());

@@ -33,7 +33,14 @@ struct StoredIncident {
   crdt::Document notices;
   std::vector<slack::incident::Activity> handlings;  // One for each record, in causal order.
   slack::incident::History history;                  // As users see it.
+
+  [[nodiscard]] slack::incident::ChannelId id() const {
+    return slack::incident::ChannelId::from_key(key).value();
+  }
 };
+
+// Incidents that have followed one another in a channel, the first first.
+using Series = std::vector<const StoredIncident*>;
 
 // One call of chat.postMessage for a notice or a reminder.
 struct NoticePost {
@@ -82,6 +89,9 @@ struct IncidentEvidence {
   std::map<std::string, StoredPerson> people;
   // What Slack shows, by channel, and by user for DMs.
   std::map<std::string, std::vector<slack::fake::ChannelMessage>> messages;
+
+  // Groups the incidents whose documents are not empty.
+  [[nodiscard]] std::vector<Series> series() const;
 
   // Whether a call of `method` was refused in this period. An empty `to` matches any call.
   [[nodiscard]] bool was_refused(std::string_view method, std::string_view to, Time from = {},

@@ -26,15 +26,22 @@ class MessageChecker {
 
   std::optional<Failure> run() {
     check_duplicates();
-    for (const StoredIncident& stored : evidence_.incidents) {
-      const auto incident = slack::incident::read_incident(
-          stored.document, *slack::incident::ChannelId::from_key(stored.key));
-      if (stored.channel.empty() || incident.merged_into || stored.document.empty()) continue;
-      if (may_be_split(stored)) continue;
-      check_summary(stored, incident);
-      if (stored.merged || evidence_.lost_documents.contains(stored.key)) continue;
-      check_notices(stored);
-      if (incident.open()) check_reminders(stored, incident);
+    for (Series series : evidence_.series()) {
+      std::erase_if(series, [](const StoredIncident* stored) {
+        return stored->channel.empty() || state_of(*stored).merged_into;
+      });
+      const auto is_split = [&](const StoredIncident* stored) { return may_be_split(*stored); };
+      if (series.empty() || std::ranges::any_of(series, is_split)) continue;
+      check_summaries(series);
+      const auto is_whole = [&](const StoredIncident* stored) {
+        return !stored->merged && !evidence_.lost_documents.contains(stored->key);
+      };
+      if (std::ranges::all_of(series, is_whole) && !has_lost_successor(series))
+        check_notices(series);
+      for (const StoredIncident* stored : series) {
+        const auto incident = state_of(*stored);
+        if (is_whole(stored) && incident.open()) check_reminders(*stored, incident);
+      }
     }
     return verdict_.failure();
   }
@@ -42,6 +49,16 @@ class MessageChecker {
  private:
   void fail(std::string kind, std::string property, std::string detail) {
     verdict_.fail({std::move(kind), std::move(property), std::move(detail)});
+  }
+
+  static slack::incident::Incident state_of(const StoredIncident& stored) {
+    return slack::incident::read_incident(stored.document, stored.id());
+  }
+
+  // Whether the only copy of a later incident was destroyed. Its messages remain in Slack.
+  [[nodiscard]] bool has_lost_successor(const Series& series) const {
+    const auto last = series.back()->id();
+    return evidence_.lost_documents.contains(last.numbered(last.number() + 1).incident_key());
   }
 
   // After a loss, a created channel can show the messages of an incident that it is not linked to.
@@ -108,8 +125,8 @@ class MessageChecker {
     });
   }
 
-  void check_notices(const StoredIncident& stored) {
-    for (const auto& [key, count] : tally_notices(evidence_, stored)) {
+  void check_notices(const Series& series) {
+    for (const auto& [key, count] : tally_notices(evidence_, series)) {
       const auto kind = static_cast<std::size_t>(key.kind);
       coverage_.add(kNoticeKindMarks.at(kind), count.seen);
       const std::string detail = key.to + " has " + std::to_string(count.seen) + ' ' +
@@ -170,38 +187,45 @@ class MessageChecker {
            has_text(blocks, incident.update.value());
   }
 
-  void check_summary(const StoredIncident& stored, const slack::incident::Incident& incident) {
+  void check_summaries(const Series& series) {
     const std::string announcements(kAnnouncementsChannel);
+    const std::string& channel = series.front()->channel;
     std::vector<std::string> summaries;
     for (const slack::fake::ChannelMessage& message : evidence_.messages.at(announcements)) {
-      if (has_text(message.blocks, "<#" + stored.channel + '>'))
-        summaries.push_back(message.blocks);
+      if (has_text(message.blocks, "<#" + channel + '>')) summaries.push_back(message.blocks);
     }
-    const std::string count = stored.channel + " has " + std::to_string(summaries.size());
-    if (evidence_.private_channels.contains(stored.channel)) {
+    Series declared = series;
+    std::erase_if(declared, [](const StoredIncident* one) { return !state_of(*one).declared; });
+    const std::string count = channel + " has " + std::to_string(summaries.size()) + " for " +
+                              std::to_string(declared.size());
+    if (evidence_.private_channels.contains(channel)) {
       if (!summaries.empty()) fail("safety", "a private incident has no summary", count);
-      if (incident.declared) coverage_.reach(Mark::kPrivateIncidentChecked);
+      if (!declared.empty()) coverage_.reach(Mark::kPrivateIncidentChecked);
       return;
     }
-    const std::size_t wanted = incident.declared ? 1 : 0;
-    // The cluster cannot delete a summary of which it has no record.
-    const bool orphans = evidence_.lost_documents.contains(notice_key_of(stored.key)) ||
-                         was_search_refused(announcements);
-    if (summaries.size() > wanted && orphans) {
-      coverage_.reach(Mark::kSummaryOrphaned);
-    } else if (summaries.size() != wanted) {
-      fail("liveness", "a public incident has one summary", count);
-    }
-    if (wanted == 0 || summaries.empty()) return;
-    const auto is_current = [&](const auto& blocks) {
-      return is_current_summary(blocks, incident);
+    const auto lost_notices = [&](const StoredIncident* stored) {
+      return evidence_.lost_documents.contains(notice_key_of(stored->key));
     };
-    if (std::ranges::any_of(summaries, is_current)) return coverage_.reach(Mark::kSummaryChecked);
-    // The record of the last update was lost, so no peer can know what Slack shows.
-    if (evidence_.lost_documents.contains(notice_key_of(stored.key))) {
-      return coverage_.reach(Mark::kSummaryOrphaned);
+    // The cluster cannot delete a summary of which it has no record.
+    const bool orphans = std::ranges::any_of(series, lost_notices) || has_lost_successor(series) ||
+                         was_search_refused(announcements);
+    if (summaries.size() > declared.size() && orphans) {
+      coverage_.reach(Mark::kSummaryOrphaned);
+    } else if (summaries.size() != declared.size()) {
+      return fail("liveness", "a public incident has one summary", count);
     }
-    fail("liveness", "a summary is current", stored.channel + " shows " + summaries.front());
+    for (const StoredIncident* stored : declared) {
+      const auto is_current = [incident = state_of(*stored)](const auto& blocks) {
+        return is_current_summary(blocks, incident);
+      };
+      if (std::ranges::any_of(summaries, is_current)) {
+        coverage_.reach(Mark::kSummaryChecked);
+      } else if (lost_notices(stored)) {  // No peer can know what Slack shows.
+        coverage_.reach(Mark::kSummaryOrphaned);
+      } else {
+        fail("liveness", "a summary is current", stored->key + " has " + summaries.front());
+      }
+    }
   }
 
   const IncidentEvidence& evidence_;

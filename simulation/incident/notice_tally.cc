@@ -15,7 +15,7 @@ namespace {
 using NoticeCounts = std::map<NoticeKey, std::size_t>;
 
 bool is_told_to_channel(std::string_view event) {
-  if (event == "incident.declared_elsewhere") return false;
+  if (event == "incident.declared_elsewhere" || event.ends_with("_corrected")) return false;
   return event.starts_with("incident.") || event.starts_with("update.") ||
          event == "task.finished" || event == "task.reopened" || event == "playbook.applied";
 }
@@ -86,13 +86,15 @@ void count_direct_messages(const IncidentEvidence& evidence, const std::string& 
 }  // namespace
 
 std::map<NoticeKey, NoticeCount> tally_notices(const IncidentEvidence& evidence,
-                                               const StoredIncident& incident) {
-  const std::string& channel = incident.channel;
+                                               const Series& series) {
+  const std::string& channel = series.front()->channel;
   std::map<NoticeKey, NoticeCount> tally;
-  expect_activities(incident, tally);
-  for (const auto& conflict : slack::incident::find_conflicts(incident.document)) {
-    for (const crdt::Leaf* rival : conflict.field.rivals) {
-      ++tally[{NoticeKind::kConflict, rival->stamp.author, channel}].least;
+  for (const StoredIncident* incident : series) {
+    expect_activities(*incident, tally);
+    for (const auto& conflict : slack::incident::find_conflicts(incident->document)) {
+      for (const crdt::Leaf* rival : conflict.field.rivals) {
+        ++tally[{NoticeKind::kConflict, rival->stamp.author, channel}].least;
+      }
     }
   }
   for (const ShownLine& line : lines_shown(evidence, channel, "notice-")) {

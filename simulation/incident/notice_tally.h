@@ -33,9 +33,9 @@ struct NoticeCount {
   std::size_t seen = 0;
 };
 
-// REQUIRES an incident that has a channel.
+// REQUIRES the incidents of one channel.
 [[nodiscard]] std::map<NoticeKey, NoticeCount> tally_notices(const IncidentEvidence& evidence,
-                                                             const StoredIncident& incident);
+                                                             const Series& series);
 
 struct ShownLine {
   std::string text;

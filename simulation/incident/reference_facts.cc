@@ -12,6 +12,7 @@
 #include "slack/incident/model/legacy.h"
 #include "slack/incident/model/tasks.h"
 #include "slack/incident/settings/store.h"
+#include "slack/text/calendar.h"
 
 namespace simulation {
 namespace {
@@ -90,11 +91,13 @@ class ReferenceWalk {
         tasks_(slack::incident::read_tasks(document).tasks),
         facts_(facts),
         declared_(unix_seconds(incident_.declared_at)),
-        phase_began_(declared_) {
-    if (incident_.resolved()) resolved_ = std::max(declared_, unix_seconds(incident_.phase.time()));
+        started_(unix_seconds(incident_.started_at)),
+        phase_began_(started_) {
+    if (incident_.resolved()) resolved_ = std::max(started_, unix_seconds(incident_.resolved_at));
   }
 
   void run(const std::vector<Activity>& history, const slack::incident::StatusSet& statuses) {
+    if (!incident_.mark.kind.empty()) return;
     for (const Activity& activity : history) {
       for (const slack::incident::Event& event : activity.events) visit(activity, event);
     }
@@ -102,7 +105,7 @@ class ReferenceWalk {
     ReferenceIncident summary{std::string(incident_.severity.value()), acknowledged_after_};
     if (resolved_) {
       enter_phase("resolved", *resolved_);
-      summary.resolved_after = *resolved_ - declared_;
+      summary.resolved_after = *resolved_ - started_;
       summary.open_follow_ups = std::ranges::count_if(
           tasks_, [&](const auto& task) { return !task.removed && task.open(statuses); });
     }
@@ -120,6 +123,7 @@ class ReferenceWalk {
       out.fields["phase"] = phase_;
       out.measures["since_declared"] = time - declared_;
     }
+    if (incident_.declared && time >= started_) out.measures["since_started"] = time - started_;
     return out;
   }
 
@@ -137,7 +141,11 @@ class ReferenceWalk {
   [[nodiscard]] ReferenceEvent describe(const Activity& activity,
                                         const slack::incident::Event& event) const {
     const std::string_view type = name_of(event.type);
-    ReferenceEvent out = event_at(type, unix_seconds(activity.time));
+    crdt::WallTime time = activity.time;
+    if (type == "note.added" && !event.at.empty()) time = slack::parse_rfc3339(event.at).value();
+    if (type == "incident.resolved" && resolved_ && activity.request == incident_.resolved_in)
+      time = incident_.resolved_at;
+    ReferenceEvent out = event_at(type, unix_seconds(time));
     out.fields["actor"] = out.fields["person"] = activity.actor;
     if (names_holder(type)) out.fields["person"] = event.after;
     if (type.ends_with("assigned") && !event.subject.empty()) out.fields["person"] = event.subject;
@@ -195,6 +203,7 @@ class ReferenceWalk {
   std::vector<slack::incident::Task> tasks_;
   ReferenceFacts& facts_;
   std::int64_t declared_;
+  std::int64_t started_;
   std::optional<std::int64_t> resolved_;
   std::string phase_ = "investigating";
   std::int64_t phase_began_;

@@ -176,6 +176,8 @@ void IncidentWorkload::note_delivery(const crdt::RequestId& id, NodeIndex node) 
     const auto document =
         cluster_.running(node) ? stored_document(cluster_.store(node), key) : std::nullopt;
     if (!document || document->empty()) continue;
+    const auto incident = slack::incident::ChannelId::from_key(key).value();
+    keys_.insert(incident.numbered(incident.number() + 1).incident_key());
     if (crdt::is_handled(*document, id) && (!new_channel || key == own.incident_key())) return;
     for (const auto& [other, sent] : observed_.requests) {
       if (crdt::is_handled(*document, other)) applied.insert(other);

@@ -19,6 +19,9 @@ constexpr std::string_view kDeclaration =
     "incident.renamed incident.severity_changed incident.lead_changed playbook.applied task.added "
     "task.assigned task.restored";
 constexpr std::string_view kPhaseChanges = "incident.phase_changed incident.reopened update.posted";
+constexpr std::string_view kResolution =
+    "incident.resolved followup.created incident.resolution_corrected";
+constexpr IncidentVerb kUndo{"undo", ""};
 
 constexpr IncidentVerb kIncidentVerbs[] = {
     {"{task} !red {user}", kTaskUpdates, 3},
@@ -38,8 +41,11 @@ constexpr IncidentVerb kIncidentVerbs[] = {
     {"top {task}", "task.moved"},
     {"note seen {key}", "note.added"},
     {"note {task} seen {key}", "note.added"},
+    {"note at 3m ago: seen {key}", "note.added"},
+    {"edit note {task}: corrected {key}", "note.edited"},
+    {"remove note {task}", "note.removed"},
     {"undo", "", 3},
-    {"declare Outage {key} sev 3", kDeclaration, 2},
+    {"declare Outage {key} sev 3", kDeclaration, 5},
     {"declare --new Outage {key} sev 1 {user}", kDeclaration},
     {"declare --private Outage {key}", kDeclaration},
     {"title: Outage {key}", "incident.renamed", 2},
@@ -51,8 +57,16 @@ constexpr IncidentVerb kIncidentVerbs[] = {
     {"status identified", kPhaseChanges},
     {"status monitoring news {key}", kPhaseChanges},
     {"update: news {key}", "update.posted", 2},
-    {"resolve", "incident.resolved followup.created"},
-    {"reopen", "incident.reopened"},
+    {"resolve", kResolution, 4},
+    {"reopen", "incident.reopened", 2},
+    {"started 9m ago", "incident.start_corrected"},
+    {"started yesterday 9:00", "incident.start_corrected"},
+    {"detected 5m ago", "incident.detection_corrected"},
+    {"resolved 1m ago", kResolution},
+    {"mark as drill", "incident.marked"},
+    {"mark as false alarm", "incident.marked incident.resolved followup.created"},
+    {"mark as real", "incident.marked", 2},
+    {"previous done {task}", "task.finished task.status_changed"},
     {"snooze 1m", "reminders.snoozed"},
     {"playbook rollback", "playbook.applied task.added task.assigned task.restored"},
     {"press Undo", "", 2},
@@ -81,6 +95,12 @@ class Responders {
       const IncidentVerb& verb = *dice_.pick(verbs_);
       const std::uint64_t task = 1 + dice_.below(std::clamp<std::uint64_t>(added_[channel], 1, 4));
       add(at, channel, verb, task);
+      if (verb.pattern == "reopen" && dice_.chance(2, 3)) {
+        const std::string user = steps_.back().user;
+        add(at += dice_.between(1s, 3s), channel, kUndo, task);
+        steps_.back().user = user;
+        continue;
+      }
       // A second user changes the same thing at almost the same time.
       if (dice_.chance(1, 6)) add(at += dice_.between(0ms, 20ms), channel, verb, task);
     }

@@ -22,7 +22,8 @@ constexpr std::string_view kDefinitionParts = R"json({
     {"events": ["task.added", "task.finished", "task.assigned"], "measures": ["task_age"]}],
   "incident_kinds": [
     {"events": "incident.*", "measures": ["since_declared"]},
-    {"events": ["incident.acknowledged", "incident.resolved"], "measures": ["since_declared"]},
+    {"events": ["incident.acknowledged", "incident.resolved"],
+     "measures": ["since_declared", "since_started"]},
     {"events": "phase.ended", "measures": ["duration"]},
     {"events": ["phase.ended", "incident.acknowledged"],
      "measures": ["duration", "since_declared"]}],

@@ -225,6 +225,18 @@ constexpr std::array kBugs{
                "every peer sends a page without waiting for the responsible one",
                "",
                {.pages = 4}},
+    PlantedBug{Bug::kRetryReachesNextIncident,
+               "retry-reaches-next-incident",
+               "slack",
+               "a request that is delivered again also changes the channel's next incident",
+               "",
+               {.incidents = 2}},
+    PlantedBug{Bug::kUndoMovesResolution,
+               "undo-moves-resolution",
+               "slack",
+               "undoing a reopening resolves the incident at the time of the undo",
+               "",
+               {.incidents = 2}},
     // node/
     PlantedBug{Bug::kIdPerStore, "id-per-store", "node",
                "Riak kv679: a replica id belongs to a store instead of a process, so dots are "

@@ -1,6 +1,5 @@
 #include "slack/api/call.h"
 
-#include "slack/inbound/slash_command.h"
 #include "slack/incident/links/links.h"
 
 namespace slack::api {
@@ -28,11 +27,8 @@ ApiResult<LoadedIncident> load_incident(const ApiRequest& call, ChannelId id) {
 ApiResult<LoadedIncident> open_incident(const ApiRequest& call, std::string_view name) {
   const RouteResponse missing =
       error_response(404, "there is no such incident, or you may not see it");
-  auto id = ChannelId::from_name(name);
+  const auto id = incident_named(call.context, name);
   if (!id) return missing;
-  if (is_slack_id(id->installation) && is_slack_id(id->channel) && !id->is_placeholder()) {
-    id = find_incident(call.context, {id->installation}, id->channel);
-  }
   auto incident = load_incident(call, *id);
   if (!incident) return incident;
   // A purged incident leaves bookkeeping behind. A withdrawn one can still be restored by `undo`.

@@ -2,6 +2,7 @@
 
 #include "crdt/base/deadline.h"
 #include "slack/api/change_waiters.h"
+#include "slack/api/corrections.h"
 #include "slack/api/list_service.h"
 #include "slack/api/reads.h"
 #include "slack/api/typed_command.h"
@@ -39,6 +40,8 @@ constexpr ApiRoute kApiRoutes[] = {
     {"DELETE", "/api/v1/incidents/{}/{}/tasks/{}", "Remove a task", delete_task},
     {"GET", "/api/v1/incidents/{}/{}/timeline", "Read the timeline", get_timeline},
     {"POST", "/api/v1/incidents/{}/{}/timeline", "Add a note", post_note},
+    {"PATCH", "/api/v1/incidents/{}/{}/timeline/{}", "Edit a note", patch_note},
+    {"DELETE", "/api/v1/incidents/{}/{}/timeline/{}", "Remove a note", delete_note},
     {"POST", "/api/v1/incidents/{}/{}/updates", "Post a status update", post_update},
 };
 

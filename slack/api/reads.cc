@@ -61,6 +61,8 @@ RouteResponse get_timeline(const ApiRequest& call) {
                         {"text", render.text(moment.text)},
                         {"type", name_of(moment.type)},
                         {"actor", render.person(moment.actor)}});
+    if (moment.note_id.empty()) continue;
+    timeline.back()["note"] = {{"id", moment.note_id}, {"text", render.text(moment.note_text)}};
   }
   return json_response({{"timeline", std::move(timeline)}});
 }

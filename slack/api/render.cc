@@ -56,7 +56,9 @@ nlohmann::json Renderer::summary(std::string_view id, const IncidentSummary& sum
       {"updated_at", timestamp_text(summary.updated)},
       {"open_tasks", summary.open_tasks},
       {"total_tasks", summary.total_tasks},
-      {"conflict_count", summary.conflicts}};
+      {"conflict_count", summary.conflicts},
+      {"mark", text_or_null(Mark::from_value(summary.mark).kind)},
+      {"duplicate_of", text_or_null(Mark::from_value(summary.mark).original)}};
   if (!summary.severity.empty()) {
     out["severity"] = {{"name", summary.severity},
                        {"label", settings_.severity_label(summary.severity)}};
@@ -122,6 +124,9 @@ nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<cr
   nlohmann::json out = summary(loaded.id.name(), loaded.summary);
   out["version"] = version_text(loaded.version);
   out["at"] = text_or_null(at ? timestamp_text(*at) : "");
+  out["declared_at"] = text_or_null(incident.declared ? timestamp_text(incident.declared_at) : "");
+  out["detected_at"] =
+      text_or_null(incident.detected_at ? timestamp_text(*incident.detected_at) : "");
   out["declared_by"] = person(incident.declared_by);
   out["channel_error"] =
       text_or_null(incident.channel ? "" : read_field(loaded.notices, kRefusedPath).value());

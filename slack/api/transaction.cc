@@ -4,7 +4,10 @@
 #include "slack/api/render.h"
 #include "slack/inbound/signature.h"
 #include "slack/incident/change/apply.h"
+#include "slack/incident/change/corrections.h"
+#include "slack/incident/links/original.h"
 #include "slack/incident/view/change_reply.h"
+#include "slack/users/people.h"
 
 namespace slack::api {
 namespace {
@@ -19,6 +22,19 @@ crdt::RequestId api_request_id(const ApiRequest& call) {
           crdt::request_id_of(
               {actor, request.idempotency_key, request.route.method, path, request.body})
               .low};
+}
+
+// A token has no time zone, so its times are in UTC.
+OffsetAt caller_offset(const ApiRequest& call) {
+  const Caller& caller = call.request.caller;
+  if (caller.user.empty()) return [](crdt::WallTime) { return std::chrono::seconds(0); };
+  for (const auto& [path, person] : users::find_person_entries(call.context, caller.user)) {
+    if (!call.context.utc_offset(person.time_zone, call.context.slack_time())) continue;
+    return [&context = call.context, zone = person.time_zone](crdt::WallTime time) {
+      return context.utc_offset(zone, time).value_or(std::chrono::seconds(0));
+    };
+  }
+  return {};
 }
 
 }  // namespace
@@ -65,6 +81,12 @@ std::optional<RouteResponse> ApiTransaction::run(const LoadedIncident& incident,
   situation.history = [&](crdt::WallTime since) {
     return load_history(context, id_, incident.document, since);
   };
+  situation.sender_offset = caller_offset(call_);
+  situation.find_original = [&](const std::string& name) {
+    return find_original(
+        context, name, id_, {incident.summary.installation},
+        [&](const ChannelId& id) { return bool(open_incident(call_, id.name())); });
+  };
   // The request comes after all that this peer holds, even if another peer's clock is ahead.
   const crdt::WallTime latest = time_of(crdt::last_handled(incident.document));
   if (latest < time_ + 2 * kSignatureAgeMax) time_ = std::max(time_, latest);
@@ -73,6 +95,7 @@ std::optional<RouteResponse> ApiTransaction::run(const LoadedIncident& incident,
   if (!edit) return error_response(503, edit.error().message);
   Draft draft(*edit, situation);
   if (auto response = write(draft)) return response;
+  check_key_times(draft);
   // Otherwise the change would suggest that the user is in the channel.
   if (!caller.user.empty() && incident.document.winner(visitor_path(actor)) == nullptr &&
       !members_of(incident.document, incident.notices).contains(actor)) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/api/corrections.h"
 #include "slack/api/inputs.h"
 #include "slack/api/render.h"
 #include "slack/api/transaction.h"
@@ -32,7 +33,7 @@ std::optional<RouteResponse> apply_fields(Draft& draft, const FieldWrites& write
 }
 
 RouteResponse write_fields(const ApiRequest& call, const LoadedIncident& incident,
-                           const FieldWrites& writes, std::string_view task = {}) {
+                           const FieldWrites& writes, std::string_view task) {
   ApiTransaction transaction(call);
   const auto failure =
       transaction.run(incident, [&](Draft& draft) { return apply_fields(draft, writes); });
@@ -149,7 +150,9 @@ RouteResponse post_incident(const ApiRequest& call) {
 RouteResponse patch_incident(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
-  const Inputs in(call, kFromBody, {"title", "severity", "lead", "phase", "roles", "versions"});
+  const Inputs in(call, kFromBody,
+                  {"title", "severity", "lead", "phase", "roles", "versions", "started_at",
+                   "detected_at", "resolved_at", "mark", "duplicate_of"});
   in["versions"].expect_keys({"title", "severity", "lead", "phase"});
   FieldWrites writes;
   const auto add = [&](const char* name, FieldKind kind, const Inputs::Text& value) {
@@ -163,8 +166,15 @@ RouteResponse patch_incident(const ApiRequest& call) {
   if (in.has("lead")) add("lead", FieldKind::kLead, in.person(in["lead"]).value_or(""));
   add_role_writes(in, writes);
   add("phase", FieldKind::kPhase, Inputs::phase(in["phase"]));
+  const auto correct = read_corrections(in);
   if (auto refusal = in.refusal()) return *refusal;
-  return write_fields(call, *incident, writes);
+  ApiTransaction transaction(call);
+  const auto failure = transaction.run(*incident, [&](Draft& draft) {
+    auto response = apply_fields(draft, writes);
+    if (!response) correct(draft);
+    return response;
+  });
+  return failure ? *failure : transaction.result(200);
 }
 
 RouteResponse post_update(const ApiRequest& call) {
@@ -246,16 +256,17 @@ RouteResponse delete_task(const ApiRequest& call) {
 RouteResponse post_note(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
-  const Inputs in(call, kFromBody, {"text", "task"});
+  const Inputs in(call, kFromBody, {"text", "task", "at"});
   Note note{{}, markup_from_plain(Inputs::text(in.required("text"), kTextCharsMax).value_or(""))};
   const Inputs::Text named = Inputs::text(in["task"], kTitleCharsMax);
+  const auto at = Inputs::time(in["at"]);
   if (auto refusal = in.refusal()) return *refusal;
   const auto task = named ? task_named(incident->document, *named) : std::string();
   if (!task) return task.error();
   if (named) note.task = parse_ref(find_task(incident->document, *task).value().label());
   ApiTransaction transaction(call);
   const auto failure = transaction.run(*incident, [&](Draft& draft) {
-    add_note(draft, note);
+    add_note(draft, note, at);
     return std::nullopt;
   });
   return failure ? *failure : transaction.result(201, *task);

@@ -1,14 +1,19 @@
 #include "slack/chat/feature.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "slack/chat/board/feature.h"
 #include "slack/chat/front/commands.h"
 #include "slack/chat/front/interactions.h"
+#include "slack/chat/front/mentions.h"
 #include "slack/chat/front/message_events.h"
+#include "slack/chat/front/routing.h"
 #include "slack/chat/notify/feature.h"
 #include "slack/incident/hooks.h"
 #include "slack/incident/links/links.h"
+#include "slack/incident/links/series.h"
+#include "slack/incident/view/message_builder.h"
 #include "slack/oncall/review.h"
 
 namespace slack::chat {
@@ -22,7 +27,7 @@ class IncidentFeature final : public Feature {
   [[nodiscard]] Manifest manifest() const override {
     return {
         .name = "incident",
-        .version = oncall::kPagingIncidentVersion,
+        .version = std::max(oncall::kPagingIncidentVersion, kSeriesVersion),
         .commands = {{"", "Run this channel's incident", "declare TITLE | add TEXT | help"}},
         .action_prefixes = {""},
         .shortcuts = {{kAddTaskShortcut, "Add as task", "Make this message an incident task"},
@@ -40,20 +45,24 @@ class IncidentFeature final : public Feature {
         .hooks = incident_hooks()};
   }
 
-  void start(FeatureContext& context) override { services_.emplace(context, *shared_); }
+  void start(FeatureContext& context) override {
+    services_ = std::make_unique<Services>(context, *shared_);
+  }
 
   [[nodiscard]] std::string document_key(const Request& request) const override {
-    if (const auto* command = std::get_if<SlashCommand>(&request)) return key_for(*command);
-    if (const auto* callback = std::get_if<EventCallback>(&request)) {
-      const auto event = read_channel_event(*callback);
-      return event ? key_for(event->sender) : "";
-    }
-    const auto interaction = read_interaction(request);
-    return interaction ? key_for(interaction->sender) : "";
+    const auto id = incident_for(request);
+    return id ? id->incident_key() : "";
   }
 
   [[nodiscard]] Outcome handle(FeatureContext& context, const Request& request,
                                const std::string& key) override {
+    Outcome outcome = run(context, request, key);
+    if (outcome.reply) bind_buttons(*outcome.reply, ChannelId::from_key(key).value());
+    return outcome;
+  }
+
+ private:
+  Outcome run(FeatureContext& context, const Request& request, const std::string& key) {
     if (const auto* command = std::get_if<SlashCommand>(&request)) {
       prepare_channel(context, *command, key);
       Session session(*services_, *command, key);
@@ -67,6 +76,8 @@ class IncidentFeature final : public Feature {
     }
     const Interaction interaction = read_interaction(request).value();
     Session session(*services_, interaction.sender, key);
+    if (interaction.number > 0 && interaction.number != session.situation().id.number())
+      return wait_for_incident(request);
     if (const auto* button = std::get_if<ButtonPress>(&request))
       return handle_press(session, *button, *interaction.press);
     if (const auto* shortcut = std::get_if<Shortcut>(&request)) {
@@ -76,13 +87,34 @@ class IncidentFeature final : public Feature {
     return handle_submission(session, std::get<ViewSubmission>(request));
   }
 
- private:
-  // A request without a channel can only declare an incident in a new one.
-  std::string key_for(const SlashCommand& sender) const {
-    if (sender.channel_id.empty()) {
-      return ChannelId::placeholder(sender.installation(), sender.id).incident_key();
+  [[nodiscard]] std::optional<ChannelId> incident_for(const Request& request) const {
+    if (const auto* command = std::get_if<SlashCommand>(&request)) {
+      return IncidentRouter(*services_, *command).for_text(command->text, Source::kSlashCommand);
     }
-    return find_incident(services_->context, sender.tenant(), sender.channel_id).incident_key();
+    if (const auto* callback = std::get_if<EventCallback>(&request)) {
+      const auto event = read_channel_event(*callback);
+      return event ? std::optional(incident_for(*event)) : std::nullopt;
+    }
+    const auto interaction = read_interaction(request);
+    if (!interaction) return std::nullopt;
+    const SlashCommand& sender = interaction->sender;
+    // A request without a channel can only declare an incident in a new one.
+    if (sender.channel_id.empty()) return ChannelId::placeholder(sender.installation(), sender.id);
+    const IncidentRouter router(*services_, sender);
+    if (interaction->number > 0) return router.numbered(interaction->number);
+    if (const auto* shortcut = std::get_if<Shortcut>(&request))
+      return router.for_message(shortcut->message.ts);
+    if (!interaction->press) return router.for_declaration();
+    return router.for_text(std::get<RunText>(interaction->press->action).text,
+                           Source::kSlashCommand);
+  }
+
+  [[nodiscard]] ChannelId incident_for(const ChannelEvent& event) const {
+    const SlashCommand& sender = event.sender;
+    if (sender.channel_id.empty()) return ChannelId::placeholder(sender.installation(), sender.id);
+    const IncidentRouter router(*services_, sender);
+    if (event.type != "app_mention") return router.for_message(message_ts_in(event));
+    return router.for_text(command_text_in(event).value_or(""), source_of(event));
   }
 
   // Only commands create links. Other requests can come from outsiders in a shared channel.
@@ -102,7 +134,7 @@ class IncidentFeature final : public Feature {
   }
 
   std::shared_ptr<Shared> shared_;
-  std::optional<Services> services_;
+  std::unique_ptr<Services> services_;
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 
 #include "crdt/repository/repository.h"
 #include "slack/incident/links/links.h"
+#include "slack/incident/links/series.h"
 #include "slack/incident/model/purge.h"
 #include "slack/incident/settings/store.h"
 #include "slack/oncall/review.h"
@@ -19,9 +20,13 @@ crdt::Result<std::vector<std::string>> incident_keys_of(crdt::Repository& reposi
                                                         const std::string& channel) {
   const auto links = repository.copy_of(std::string(kLinkKeyPrefix) + channel);
   if (!links) return links.error();
-  std::vector<std::string> keys{ChannelId{installation, channel}.incident_key()};
-  for (const ChannelId& id : linked_incidents(*links, {installation})) {
+  std::vector<ChannelId> firsts = linked_incidents(*links, {installation});
+  firsts.insert(firsts.begin(), {installation, channel});
+  std::vector<std::string> keys;
+  for (const ChannelId& id : firsts) {
     keys.push_back(id.incident_key());
+    const auto later = repository.document_keys(series_key_prefix(id), {}, kSeriesLengthMax);
+    keys.insert(keys.end(), later.begin(), later.end());
   }
   return keys;
 }

@@ -4,6 +4,7 @@
 
 #include "crdt/types/handled_set.h"
 #include "slack/incident/change/apply.h"
+#include "slack/incident/change/corrections.h"
 #include "slack/incident/grammar/help.h"
 #include "slack/incident/model/timeline.h"
 #include "slack/incident/view/change_reply.h"
@@ -35,6 +36,8 @@ void write_report(MessageBuilder& out, Draft& draft, Report report, std::string_
     write_playbooks(out, situation.playbooks(), situation.settings);
   } else if (report == Report::kSettings) {
     write_settings(out, situation.settings, situation.id.installation);
+  } else if (report == Report::kNotes) {
+    write_notes(out, draft, command_name);
   } else if (report == Report::kIncidents) {
     draft.refuse({"This peer has no bot token, so it cannot tell which incidents you may see."});
   } else {
@@ -98,6 +101,7 @@ Outcome change_outcome(const SlashCommand& sender, const Situation& situation, c
     if (const Task* added = draft.task(task_id(activity.request))) draft.show(added->id);
   } else {
     write(draft);
+    check_key_times(draft);
   }
   MessageBuilder out;
   write_result(out, draft);

@@ -13,7 +13,7 @@ namespace slack::models {
 namespace {
 
 // Raise this when a release folds or encodes differently. Each peer then replays after its upgrade.
-constexpr std::string_view kFoldVersion = "2";
+constexpr std::string_view kFoldVersion = "3";
 
 // Lets a filter name a severity by its label. Returns the names that the filter then has.
 std::string resolve_severity_labels(Model& model, const Settings& settings) {

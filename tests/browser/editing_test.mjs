@@ -167,6 +167,38 @@ test("a long poll that always answers at once does not make the page spin", asyn
   assert.ok(times.length < 20, `${times.length} polls`);
 });
 
+test("times, notes and the kind of an incident are corrected", async () => {
+  const original = await demo.declare({ title: "Original" });
+  const path = await openNewIncident("Corrected");
+  const berlin = await world.openAsOperator(1, path, { timezoneId: "Europe/Berlin" });
+  await berlin.role("button", /^Started:/).click();
+  await berlin.page.getByLabel("Started, in your time zone").fill("2026-03-01T13:50");
+  await berlin.press("Save");
+  await berlin.sees("moved the start from", "Timeline");
+  await berlin.press("Note");
+  await berlin.fill("Note", "db-3 restarted");
+  await berlin.page.getByLabel("Time, if earlier").fill("2026-03-01T13:55");
+  await berlin.press("Add note");
+  await berlin.press("Edit note");
+  await berlin.fill("Text", "db-4 restarted");
+  await berlin.press("Save");
+  await berlin.sees("db-4 restarted", "Timeline");
+  assert.deepEqual(await berlin.accessibilityFindings(), []);
+  const { timeline } = await demo.api(1, "GET", `${path}/timeline`);
+  assert.equal(timeline[0].at, "2026-03-01T12:55:00Z");
+  await berlin.press("Remove note");
+  await berlin.press("Remove");
+  await berlin.seesNo("db-4 restarted");
+
+  await berlin.choose("Kind", "Duplicate");
+  await berlin.page.getByLabel("id or address").fill(`${berlin.origin}/ui/#${original}`);
+  await berlin.press("Mark as duplicate");
+  await berlin.role("button", "Reopen").waitFor();
+  const { started_at, duplicate_of } = await demo.api(1, "GET", path);
+  assert.deepEqual([started_at, `/incidents/${duplicate_of}`], ["2026-03-01T12:50:00Z", original]);
+  await berlin.page.close();
+});
+
 test("a page that reloads its data does not cancel a navigation", async () => {
   const next = await demo.declare({ title: "Next" });
   const path = await openNewIncident("Previous");

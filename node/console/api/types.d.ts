@@ -31,6 +31,9 @@ export type Summary = {
   open_tasks: number;
   total_tasks: number;
   conflict_count: number;
+  // An older peer has neither these nor the further times of an Incident.
+  mark?: "drill" | "false_alarm" | "duplicate" | null;
+  duplicate_of?: string | null;
 };
 
 export type IncidentList = {
@@ -71,6 +74,8 @@ export type IncidentPage = {
 export type Incident = Summary & {
   pages?: IncidentPage[]; // An older peer has none.
   version: string;
+  declared_at?: string | null;
+  detected_at?: string | null;
   declared_by: Person | null;
   roles: { name: string; person: Person }[];
   latest_update: { text: string; by: Person; at: string } | null;
@@ -81,7 +86,13 @@ export type Incident = Summary & {
   conflicts: Conflict[];
 };
 
-export type TimelineEntry = { at: string; text: string; type: string; actor: Person | null };
+export type TimelineEntry = {
+  at: string;
+  text: string;
+  type: string;
+  actor: Person | null;
+  note?: { id: string; text: string };
+};
 export type Result = { incident: Incident; remarks: string[] };
 
 export type Model = {

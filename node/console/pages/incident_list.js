@@ -22,7 +22,13 @@ import {
   timeAgo,
 } from "../ui/widgets.js";
 import { openDeclareForm } from "./declare.js";
-import { channelLabel, loadSettings, phaseLabel, severityBadge } from "./incident/labels.js";
+import {
+  channelLabel,
+  loadSettings,
+  markBadge,
+  phaseLabel,
+  severityBadge,
+} from "./incident/labels.js";
 
 /** @import { Resource } from "../api/resource.js" */
 /** @import { IncidentList, Summary } from "../api/types.js" */
@@ -193,6 +199,7 @@ export class IncidentListPage {
         h(
           "div.row.muted.small",
           channelLabel(incident),
+          markBadge(incident),
           conflict_count > 0 && badge("warning", plural(conflict_count, "conflict")),
         ),
       ),

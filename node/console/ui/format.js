@@ -75,3 +75,12 @@ export const sentence = (text) => capitalized(text) + (/(^|[.?!])$/.test(text) ?
  * @param {string} name
  */
 export const titleOf = (name) => capitalized(name.replace(/[-_]/g, " "));
+
+/**
+ * The value of a datetime-local input.
+ * @param {Date} time
+ */
+export function localInputText(time, { seconds = false } = {}) {
+  const local = new Date(time.getTime() - time.getTimezoneOffset() * 60_000);
+  return local.toISOString().slice(0, seconds ? 19 : 16);
+}

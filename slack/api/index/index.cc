@@ -34,7 +34,7 @@ struct IndexMark {
 
 // Raise the leading number when the rows' format or meaning changes.
 std::uint64_t index_basis(const StatusSet& statuses) {
-  std::string basis = "2";
+  std::string basis = "3";
   for (const Status& status : statuses.all()) {
     if (status.finished) basis.append(" ").append(status.name);
   }

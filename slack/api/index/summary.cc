@@ -42,11 +42,12 @@ IncidentSummary summarize(const ChannelId& id, const crdt::Document& document,
   summary.conflicts = static_cast<std::uint32_t>(open_conflicts(document).size());
   if (incident.declared) {
     summary.state = incident.resolved() ? IncidentState::kResolved : IncidentState::kOpen;
-    summary.started = incident.declared_at;
-    if (incident.resolved()) summary.resolved = incident.phase.time();
+    summary.started = incident.started_at;
+    if (incident.resolved()) summary.resolved = incident.resolved_at;
     if (!incident.title.value().empty()) summary.title = incident.title.value();
     summary.phase = incident.phase_name();
     summary.severity = incident.severity.value();
+    summary.mark = incident.mark.value();
     summary.lead = incident.lead.value();
   }
   summary.updated =

@@ -38,12 +38,13 @@ struct IncidentSummary {
   std::uint32_t open_tasks = 0;
   std::uint32_t total_tasks = 0;
   std::uint32_t conflicts = 0;
+  std::string mark;  // The value of FieldKind::kMark.
 
   static auto fields(auto& self) {
     return std::tie(self.state, self.privacy, self.installation, self.channel, self.channel_name,
                     self.title, self.phase, self.severity, self.lead, self.participants,
                     self.audience, self.started, self.resolved, self.updated, self.open_tasks,
-                    self.total_tasks, self.conflicts);
+                    self.total_tasks, self.conflicts, self.mark);
   }
 };
 

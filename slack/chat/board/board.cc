@@ -149,6 +149,10 @@ std::string_view ChannelBoard::finish(FeatureContext& context, const ApiOutcome&
   if (call.step.kind == StepKind::kJoin && outcome.transient()) return call.step.method();
   if (!done) report_absence(context, call.step, outcome);
   if (done && (posts || call.step.kind == StepKind::kJoin)) clear_absence(context, id_);
+  if (done && call.step.kind == StepKind::kPin && id_.number() > 1) {
+    context.update(id_.numbered(id_.number() - 1).board_key(), context.slack_time(),
+                   note_superseded);
+  }
   context.update(id_.board_key(), context.slack_time(), [&](crdt::Edit& edit) {
     // An id that stays in the record leads to a kLookUp or kInvalidate step.
     const bool known = outcome.verdict != ApiVerdict::kUnknown;

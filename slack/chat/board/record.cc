@@ -23,6 +23,7 @@ const crdt::AddWinsSet kFailed("b/failed");
 const crdt::MvRegister kShown("b/shown");
 const crdt::MvRegister kPinned("b/pinned");
 const crdt::MvRegister kInvited("b/invited");
+const crdt::MvRegister kSuperseded("b/superseded");
 
 // Skips paths that are not in canonical form, because remove() could never remove them.
 std::vector<std::string> ids_in(const crdt::AddWinsSet& set, const crdt::Document& document) {
@@ -96,6 +97,7 @@ BoardRecord read_board_record(const crdt::Document& document) {
   const crdt::Leaf* pinned = kPinned.winner(document);
   if (pinned != nullptr) record.pinned = pinned->value;
   if (const crdt::Leaf* invited = kInvited.winner(document)) record.invited = written_at(*invited);
+  record.superseded = kSuperseded.winner(document) != nullptr;
   return record;
 }
 
@@ -107,6 +109,7 @@ void end_updating(crdt::Edit& edit, std::string_view id) { kUpdating.remove(edit
 void note_to_unpin(crdt::Edit& edit, std::string_view ts) { kToUnpin.add(edit, ts); }
 void note_shown(crdt::Edit& edit, const Shown& shown) { kShown.write(edit, encode(shown)); }
 void note_pinned(crdt::Edit& edit, std::string_view ts) { kPinned.write(edit, std::string(ts)); }
+void note_superseded(crdt::Edit& edit) { kSuperseded.write(edit, ""); }
 
 void note_retired(crdt::Edit& edit, std::string_view ts) {
   kPosted.remove(edit, ts);

@@ -9,6 +9,7 @@
 //   b/shown            register: what the board shows
 //   b/pinned           register: the board that was pinned
 //   b/invited          register: rewritten whenever the app joins the channel
+//   b/superseded       register: present once the channel's next incident has a board
 //   b/failed/<method>  register: why the last call of the method failed
 //
 // All sets are add-wins. Release 0.1.0 uses posted, intent, shown and pinned, and ignores the rest.
@@ -60,6 +61,7 @@ struct BoardRecord {
   std::string pinned;
   crdt::WallTime invited;  // When the app last joined the channel, or the epoch.
   std::map<std::string, BoardFailure, std::less<>> failures;  // By Web API method.
+  bool superseded = false;
 };
 
 // Skips malformed entries.
@@ -77,6 +79,7 @@ void note_shown(crdt::Edit& edit, const Shown& shown);
 void note_pinned(crdt::Edit& edit, std::string_view ts);
 void note_to_unpin(crdt::Edit& edit, std::string_view ts);
 void note_unpinned(crdt::Edit& edit, std::string_view ts);
+void note_superseded(crdt::Edit& edit);
 // Also clears the failures of posts and updates, which may now succeed.
 void note_invited(crdt::Edit& edit);
 // Returns false, and writes nothing, if the same failure is already recorded.

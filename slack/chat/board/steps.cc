@@ -71,7 +71,9 @@ std::vector<BoardStep> pending_steps(const BoardRecord& record, const BoardGoal&
   if (!record.posted.empty() && !goal.obsolete) {
     const std::string& board = record.posted.front();
     if (!is_current(record, goal)) steps.push_back({Kind::kDraw, board});
-    if (record.pinned != board) steps.push_back({Kind::kPin, board});
+    // Slack allows 100 pins in a channel.
+    const bool pinned = record.pinned == board;
+    if (pinned == record.superseded) steps.push_back({pinned ? Kind::kUnpin : Kind::kPin, board});
   }
   std::erase_if(steps, [&](const BoardStep& step) { return is_abandoned(step, record, goal); });
   if (!steps.empty() && should_join(record, goal)) steps.insert(steps.begin(), {Kind::kJoin});

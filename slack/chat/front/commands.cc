@@ -1,10 +1,13 @@
 #include "slack/chat/front/commands.h"
 
+#include <algorithm>
+
+#include "slack/chat/front/follow_ups.h"
 #include "slack/chat/front/look_back.h"
 #include "slack/chat/front/modals.h"
 #include "slack/chat/front/new_channel.h"
 #include "slack/chat/front/web_link.h"
-#include "slack/incident/grammar/reading.h"
+#include "slack/incident/links/series.h"
 #include "slack/incident/on_call_command.h"
 #include "slack/incident/respond.h"
 #include "slack/incident/view/settings_report.h"
@@ -30,6 +33,11 @@ Outcome offer_form(const OpenForm& form, std::string_view command_name) {
   return {.reply = out.finish()};
 }
 
+bool needs_time_zone(const Command& command) {
+  const TypedTime* time = typed_time_in(command);
+  return time != nullptr && time->needs_zone();
+}
+
 }  // namespace
 
 Outcome run_text(Session& session, std::string_view text, Source source, bool quiet) {
@@ -38,26 +46,32 @@ Outcome run_text(Session& session, std::string_view text, Source source, bool qu
   Vocabulary vocabulary = vocabulary_of(sender, situation.settings, session.document());
   vocabulary.on_call_names = on_call_names_for(session.context(), sender.user_id);
   vocabulary.source = source;
-  const std::vector<Command> commands = parse(text, vocabulary);
+  // IncidentRouter has chosen the previous incident, if there is one.
+  const auto earlier = source == Source::kProgram ? std::nullopt : after_previous(text);
+  if (earlier && series_of(session.context(), situation.id).back() == situation.id)
+    return reply_with(std::string(kNoPreviousIncident));
+  const std::vector<Command> commands = parse(earlier ? *earlier : text, vocabulary);
   const Command& first = commands.front();
   // Everyone in the channel could read the answer to a query.
-  if (source == Source::kProgram && !grammar::is_change(first) &&
-      !std::holds_alternative<Ask>(first)) {
+  if (source == Source::kProgram && !is_change(first) && !std::holds_alternative<Ask>(first)) {
     return reply_with("A workflow can only run commands that change something.");
+  }
+  if (source != Source::kProgram && std::ranges::any_of(commands, needs_time_zone) &&
+      !session.look_up_time_zone()) {
+    return defer_reply();
   }
   const bool calls_slack = session.services().shared.calls_slack;
   if (const auto* declare = std::get_if<Declare>(&first);
       declare && declare->place != Place::kHere) {
     return declare_in_new_channel(session, *declare);
   }
-  if (const auto* show = std::get_if<Show>(&first); show && show->report == Report::kHealth) {
+  if (first == Command(Show{Report::kFollowUps})) return list_follow_ups(session);
+  if (first == Command(Show{Report::kHealth})) {
     MessageBuilder out;
     write_health(out, session.context().cluster(), calls_slack);
     return {.reply = out.finish()};
   }
-  if (const auto* show = std::get_if<Show>(&first); show && show->report == Report::kWebLink) {
-    return offer_web_link(session);
-  }
+  if (first == Command(Show{Report::kWebLink})) return offer_web_link(session);
   if (first == Command(Show{Report::kIncidents}) && calls_slack) {
     session.services().home.list_incidents(sender.tenant(), sender.user_id, session.late_message());
     return {.verb = "incidents"};

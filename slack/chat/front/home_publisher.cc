@@ -114,7 +114,7 @@ void HomePublisher::draw(const Job& job) {
     if (entries.size() == kHomeDocumentsMax) break;
     // A Slack Connect channel has the same id in every organization that shares it.
     if ((entry.open || entry.may_have(job.user)) && job.member_of.contains(entry.channel) &&
-        find_incident(context_, job.tenant, entry.channel) == id) {
+        find_incident(context_, job.tenant, entry.channel) == id.numbered(1)) {
       add(id, true);
     }
   }

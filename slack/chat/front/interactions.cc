@@ -1,5 +1,6 @@
 #include "slack/chat/front/interactions.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -13,12 +14,12 @@
 #include "slack/incident/respond.h"
 #include "slack/json/json_reader.h"
 #include "slack/outbound/block_kit.h"
-#include "slack/outbound/block_limits.h"
 
 namespace slack::chat {
 namespace {
 
-// A task's buttons on the board have a command as their value. Its block says what it showed.
+// A task's buttons on the board have a command as their value. Its block says what it showed, and
+// its action id ends as the incident's name does.
 std::optional<Press> press_of(const ButtonPress& press) {
   const std::string& value = press.command.text;
   if (value.starts_with('{')) return decode_press(value);
@@ -27,14 +28,14 @@ std::optional<Press> press_of(const ButtonPress& press) {
       seen->task.size() > kSlackIdCharsMax) {
     return std::nullopt;
   }
+  Press read{RunText{value}, {}, ChannelId{{}, press.action_id}.number()};
   if (value.starts_with("done ")) {
-    return Press{SetField{{FieldKind::kStatus, seen->task}, std::string(kDone), seen->status}};
+    read.action = SetField{{FieldKind::kStatus, seen->task}, std::string(kDone), seen->status};
+  } else if (value.starts_with("take ")) {
+    read.action =
+        SetField{{FieldKind::kAssignee, seen->task, press.command.user_id}, std::string(kOn)};
   }
-  if (value.starts_with("take ")) {
-    return Press{
-        SetField{{FieldKind::kAssignee, seen->task, press.command.user_id}, std::string(kOn)}};
-  }
-  return Press{RunText{value}};
+  return read;
 }
 
 Outcome set_field(Session& session, SetField set) {
@@ -65,22 +66,6 @@ Outcome act_on_press(Session& session, const Press& press) {
   return reply_with("OK, I left it as it is.");
 }
 
-// Buttons in a reply that is shown outside the incident's channel have to name it.
-void bind_buttons(Message& reply, const std::string& channel) {
-  for (Block& block : reply.blocks) {
-    for (Button& button : block.buttons) {
-      Press press = decode_press(button.value).value_or(Press{});
-      press.channel = channel;
-      button.value = encode(press);
-    }
-    std::erase_if(block.buttons,
-                  [](const Button& one) { return one.value.size() > kButtonValueCharsMax; });
-  }
-  std::erase_if(reply.blocks, [](const Block& block) {
-    return block.kind == BlockKind::kActions && block.buttons.empty();
-  });
-}
-
 // A button in a DM outlives its user's membership.
 bool has_lost_access(Session& session) {
   const ChannelId& id = session.situation().id;
@@ -107,6 +92,7 @@ void show_in_modal(Session& session, const ButtonPress& press, const Message& re
 std::optional<Interaction> read_interaction(const Request& request) {
   SlashCommand sender = *command_in(request);
   std::optional<Press> press;
+  std::uint32_t number = 0;
   if (const auto* button = std::get_if<ButtonPress>(&request)) {
     press = press_of(*button);
     if (!press) return std::nullopt;
@@ -115,6 +101,7 @@ std::optional<Interaction> read_interaction(const Request& request) {
     if (run != nullptr && run->answer != crdt::RequestId{}) sender.id = run->answer;
     if (sender.channel_id.empty() && (run == nullptr || run->text != "declare"))
       return std::nullopt;
+    if (run == nullptr || !run->text.starts_with("declare")) number = std::max(press->number, 1U);
   } else if (const auto* submission = std::get_if<ViewSubmission>(&request)) {
     const auto state = decode_form_state(submission->private_metadata);
     if (submission->callback_id != kFormCallbackId || !state) return std::nullopt;
@@ -123,11 +110,23 @@ std::optional<Interaction> read_interaction(const Request& request) {
     sender.enterprise_id = state->tenant.enterprise;
     sender.is_enterprise_install = state->tenant.organization_wide;
     sender.channel_id = state->channel;
+    if (state->kind != FormKind::kDeclare) number = state->number;
   } else if (const auto* shortcut = std::get_if<Shortcut>(&request)) {
     const bool on_message = !sender.channel_id.empty() && is_ts(shortcut->message.ts);
     if (!on_message && shortcut->callback_id != kDeclareShortcut) return std::nullopt;
   }
-  return Interaction{std::move(sender), std::move(press)};
+  return Interaction{std::move(sender), std::move(press), number};
+}
+
+Outcome wait_for_incident(const Request& request) {
+  constexpr const char* kMessage =
+      "This peer has not received the incident yet. Please try again in a moment.";
+  const auto* submission = std::get_if<ViewSubmission>(&request);
+  Outcome outcome = submission == nullptr
+                        ? reply_with(kMessage)
+                        : form_error(read_form_values(submission->values_json), kMessage);
+  outcome.defer = true;
+  return outcome;
 }
 
 Outcome handle_press(Session& session, const ButtonPress& button, const Press& press) {
@@ -137,7 +136,7 @@ Outcome handle_press(Session& session, const ButtonPress& button, const Press& p
   Outcome outcome = outsider
                         ? reply_with("You are no longer in that channel, so I changed nothing.")
                         : act_on_press(session, press);
-  if (outcome.reply && !press.channel.empty()) bind_buttons(*outcome.reply, press.channel);
+  if (outcome.reply) bind_buttons(*outcome.reply, session.situation().id, press.channel);
   if (!in_view) {
     // The board shows the result of its own buttons.
     if (button.command.text.starts_with('{')) outcome.confirmation = false;

@@ -10,50 +10,17 @@
 namespace slack::chat {
 namespace {
 
-using OffsetAt = std::function<std::chrono::seconds(crdt::WallTime)>;
-
 // Leaves time within Pending::kWaitMax to add up the incidents.
 constexpr std::chrono::milliseconds kStatsPatience{400};
-
-// Without a day, the time is its latest occurrence up to `latest`.
-crdt::WallTime resolve_moment(const ShowPast& show, crdt::WallTime now, crdt::WallTime latest,
-                              const OffsetAt& offset_at) {
-  using std::chrono::days;
-  if (show.ago) return now - *show.ago;
-  const auto day_of = [&](crdt::WallTime time) {
-    return std::chrono::floor<days>(time.time_since_epoch() + offset_at(time));
-  };
-  const auto on = [&](days day) {
-    const crdt::WallTime local(day + *show.clock);
-    return local - offset_at(local - offset_at(local));
-  };
-  if (show.date) return on(show.date->time_since_epoch());
-  if (show.days_back) return on(day_of(now) - days(*show.days_back));
-  const crdt::WallTime same_day = on(day_of(latest));
-  return std::chrono::floor<std::chrono::minutes>(same_day) <= latest
-             ? same_day
-             : on(day_of(latest) - days(1));
-}
 
 }  // namespace
 
 Outcome show_past(Session& session, const ShowPast& show) {
   FeatureContext& context = session.context();
-  OffsetAt offset_at = [](crdt::WallTime) { return std::chrono::seconds(0); };
+  const OffsetAt& offset_at = session.situation().sender_offset;
   MessageBuilder out;
-  if (show.clock && !show.utc) {
-    const auto lookup = session.look_up_sender();
-    if (!lookup) return defer_reply();
-    const std::string& zone = lookup->person.time_zone;
-    const auto offset = lookup->membership ? std::optional(lookup->membership->utc_offset)
-                                           : context.utc_offset(zone, context.slack_time());
-    if (offset) {
-      offset_at = [&context, zone, offset](crdt::WallTime time) {
-        return context.utc_offset(zone, time).value_or(*offset);
-      };
-    } else {
-      out.footer("Slack did not tell me your time zone, so I read the time as UTC.");
-    }
+  if (show.time.needs_zone() && !offset_at) {
+    out.footer("Slack did not tell me your time zone, so I read the time as UTC.");
   }
   const auto history = session.situation().history({});
   if (!history) {
@@ -63,7 +30,7 @@ Outcome show_past(Session& session, const ShowPast& show) {
   const crdt::WallTime now = session.sender().signed_at;
   const crdt::WallTime last = history->empty() ? now : effective_time(history->back());
   const crdt::WallTime time =
-      resolve_moment(show, now, now - last < std::chrono::days(1) ? now : last, offset_at);
+      resolve_time(show.time, now, now - last < std::chrono::days(1) ? now : last, offset_at);
   if (std::chrono::floor<std::chrono::minutes>(time) > now) {
     return reply_with(local_time(time) + " is in the future.");
   }

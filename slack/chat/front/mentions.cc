@@ -5,7 +5,6 @@
 #include "slack/chat/front/commands.h"
 #include "slack/chat/front/new_channel.h"
 #include "slack/inbound/events.h"
-#include "slack/incident/english/words.h"
 #include "slack/incident/respond.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
@@ -19,9 +18,8 @@ std::optional<std::string_view> text_after_name(std::string_view text, std::stri
   const std::size_t end = text.find('>', begin);
   if (end == std::string_view::npos) return std::nullopt;
   const std::string_view name = text.substr(begin + 2, text.find_first_of("|>", begin) - begin - 2);
-  const std::vector<grammar::Token> before = grammar::tokenize(text.substr(0, begin));
   const std::string_view rest = text.substr(end + 1);
-  const bool greets = !rest.empty() && grammar::skip(before, grammar::kInterjections).empty();
+  const bool greets = !rest.empty() && is_greeting(text.substr(0, begin));
   if ((begin > 0 && !greets) || (!app.empty() && name != app)) return std::nullopt;
   return rest.substr(rest.starts_with(':') || rest.starts_with(',') ? 1 : 0);
 }
@@ -49,19 +47,27 @@ bool is_from_workflow(const nlohmann::json& message) {
          true_at(child(message, "bot_profile"), "is_workflow_bot");
 }
 
+std::optional<std::string_view> command_text_in(const ChannelEvent& event) {
+  const std::string_view text = trim(event.sender.text);
+  const auto command = text_after_name(text, event.bot_user_id);
+  return !command && event.direct ? text : command;
+}
+
+Source source_of(const ChannelEvent& event) {
+  return event.sender.user_id == kWorkflowActor ? Source::kProgram : Source::kMention;
+}
+
 // Slack sends the event again when the message is edited. That is not a new command.
-Outcome handle_mention(Session& session, const ChannelEvent& event, bool direct) {
+Outcome handle_mention(Session& session, const ChannelEvent& event) {
   const SlashCommand& sender = session.sender();
   const bool by_workflow = sender.user_id == kWorkflowActor;
   if (event.body.contains("edited") || (event.body.contains("bot_id") && !by_workflow)) return {};
   const UserMessage message = read_message(event.body);
   session.thread = is_ts(message.thread_ts) ? message.thread_ts : "";
-  const std::string_view text = trim(sender.text);
-  const auto command = text_after_name(text, event.bot_user_id);
+  const auto command = command_text_in(event);
   if (by_workflow) return command ? run_for_workflow(session, *command, message) : Outcome();
-  Outcome outcome = command || direct
-                        ? run_text(session, command.value_or(text), Source::kMention)
-                        : reply_with("To give me a command, start your message with my name.");
+  Outcome outcome = command ? run_text(session, *command, Source::kMention)
+                            : reply_with("To give me a command, start your message with my name.");
   outcome.reply_to = {sender.installation(), sender.channel_id, sender.user_id, message.thread_ts};
   return outcome;
 }

@@ -4,6 +4,7 @@
 #include <nlohmann/json_fwd.hpp>
 
 #include "slack/chat/front/message_events.h"
+#include "slack/incident/grammar/grammar.h"
 
 namespace slack::chat {
 
@@ -13,6 +14,10 @@ inline constexpr std::string_view kWorkflowActor = "@slack-workflow";
 // answer each other for ever.
 [[nodiscard]] bool is_from_workflow(const nlohmann::json& message);
 
-[[nodiscard]] Outcome handle_mention(Session& session, const ChannelEvent& event, bool direct);
+// Returns nothing if the message is not addressed to the app. The result is a view into `event`.
+[[nodiscard]] std::optional<std::string_view> command_text_in(const ChannelEvent& event);
+[[nodiscard]] Source source_of(const ChannelEvent& event);
+
+[[nodiscard]] Outcome handle_mention(Session& session, const ChannelEvent& event);
 
 }  // namespace slack::chat

@@ -2,21 +2,14 @@
 
 #include <set>
 
-#include "crdt/document/path.h"
-#include "slack/chat/board/board.h"
+#include "slack/chat/front/channel_events.h"
 #include "slack/chat/front/mentions.h"
-#include "slack/chat/notify/channel_facts.h"
 #include "slack/chat/notify/message_fetcher.h"
 #include "slack/inbound/events.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/change/apply.h"
-#include "slack/incident/links/links.h"
-#include "slack/incident/model/alert_marks.h"
 #include "slack/incident/model/messages.h"
-#include "slack/incident/model/notice_record.h"
 #include "slack/incident/respond.h"
-#include "slack/incident/view/phrases.h"
-#include "slack/incident/view/task_lines.h"
 #include "slack/json/json_reader.h"
 
 namespace slack::chat {
@@ -29,7 +22,6 @@ std::string channel_in(const nlohmann::json& event) {
   return string_at(child(event, "item"), "channel");
 }
 
-// Whether a user has written to the app in its Messages tab.
 bool is_direct_message(const nlohmann::json& event) {
   const std::string subtype = string_at(event, "subtype");
   return string_at(event, "channel_type") == "im" && (subtype.empty() || subtype == "file_share");
@@ -60,7 +52,7 @@ Outcome on_pin(Session& session, const ChannelEvent& event) {
 Outcome on_reaction(Session& session, const ChannelEvent& event) {
   const Reactions& reactions = session.situation().settings.reactions;
   const SlashCommand& sender = session.sender();
-  const std::string ts = string_at(child(event.body, "item"), "ts");
+  const std::string ts = message_ts_in(event);
   std::string emoji = string_at(event.body, "reaction");
   emoji = emoji.substr(0, emoji.find("::"));  // Drops the skin tone.
   if (!is_ts(ts) || emoji.empty() || sender.user_id == event.bot_user_id) return {};
@@ -95,7 +87,7 @@ Outcome on_message_change(Session& session, const ChannelEvent& event) {
   const nlohmann::json& item = child(event.body, "message");
   const UserMessage message = read_message(item);
   const bool deleted = event.type == "message_deleted" || string_at(item, "subtype") == "tombstone";
-  const std::string ts = message.ts.empty() ? string_at(event.body, "deleted_ts") : message.ts;
+  const std::string ts = message_ts_in(event);
   MessageContent content = deleted ? MessageContent{.deleted = true} : content_of(message);
   content.edited = time_of_ts(string_at(child(item, "edited"), "ts"));
   if (!is_ts(ts) || !is_tracked(session.document(), ts)) return {};
@@ -104,57 +96,6 @@ Outcome on_message_change(Session& session, const ChannelEvent& event) {
     draft.record(
         {.type = deleted ? EventType::kMessageDeleted : EventType::kMessageEdited, .subject = ts});
   }));
-}
-
-void welcome(Session& session) {
-  const Incident incident = read_incident(session.document(), session.situation().id);
-  const bool knows = incident.declared_by == session.sender().user_id;
-  if (!incident.open() || knows || !session.services().shared.calls_slack) return;
-  MessageBuilder out;
-  out.line("This channel has an open incident.\n" +
-           incident_headline(incident, session.situation().settings));
-  out.line(incident_facts(incident));
-  out.line(update_line(incident));
-  out.buttons({offer_command("Show tasks", "list"), offer_command("Show the timeline", "timeline"),
-               offer_command("Help", "help")});
-  session.late_message()(out.finish());
-}
-
-Outcome on_channel_change(Session& session, const ChannelEvent& event) {
-  FeatureContext& context = session.context();
-  const ChannelId& id = session.situation().id;
-  bool stored = true;
-  const std::string& user = session.sender().user_id;
-  const auto set_archived = [&](bool on) {
-    return context.update(id.incident_key(), session.sender().signed_at, [&](crdt::Edit& edit) {
-      if (event.type.ends_with("_deleted")) edit.write(kDeletedPath, "");
-      if (on && edit.document().at(kArchivedPath).empty()) mark_alerts_seen(edit);
-      set_presence(edit, kArchivedPath, on);
-    });
-  };
-  if (event.type == "member_joined_channel" && user == event.bot_user_id) {
-    record_invitation(context, id);
-    stored = set_archived(false);
-  } else if (event.type.starts_with("member_")) {
-    const bool joins = event.type == "member_joined_channel";
-    stored = record_membership(context, id, user, joins);
-    if (stored && joins) welcome(session);
-  } else if (event.type.ends_with("archive") || event.type.ends_with("_deleted")) {
-    stored = set_archived(!event.type.ends_with("_unarchive"));
-  } else if (event.type == "channel_id_changed") {
-    const std::string channel = string_at(event.body, "new_channel_id");
-    stored =
-        !is_slack_id(channel) || move_incident(context, id, session.sender().tenant(), channel);
-  } else {
-    const bool is_private = event.type == "channel_convert_to_private";
-    stored = context.update(id.notice_key(), context.slack_time(), [&](crdt::Edit& edit) {
-      is_private ? edit.write(kPrivatePath, "") : edit.remove(kPrivatePath);
-      is_private ? edit.remove(kPublicPath) : edit.write(kPublicPath, "");
-      if (is_private) return edit.write(kRecheckPath, "");
-      forget_members(edit);  // Nothing keeps the list of a public channel current.
-    });
-  }
-  return {.overload = stored ? Overload::kNone : Overload::kRetry};
 }
 
 }  // namespace
@@ -175,7 +116,8 @@ std::optional<ChannelEvent> read_channel_event(const EventCallback& callback) {
                      {},
                      callback.bot_user_id,
                      callback.api_app_id};
-  if (is_message && is_direct_message(event.body)) {
+  event.direct = is_direct_message(event.body);
+  if (is_message && event.direct) {
     if (event.body.contains("bot_id")) return std::nullopt;
     event.type = "app_mention";
     is_message = false;
@@ -212,9 +154,17 @@ std::optional<ChannelEvent> read_channel_event(const EventCallback& callback) {
   return event;
 }
 
+std::string message_ts_in(const ChannelEvent& event) {
+  const nlohmann::json& item = child(event.body, "item");
+  for (const nlohmann::json* owner :
+       {&child(item, "message"), &item, &child(event.body, "message")}) {
+    if (std::string ts = string_at(*owner, "ts"); !ts.empty()) return ts;
+  }
+  return string_at(event.body, "deleted_ts");
+}
+
 Outcome handle_event(Session& session, const ChannelEvent& event) {
-  if (event.type == "app_mention")
-    return handle_mention(session, event, is_direct_message(event.body));
+  if (event.type == "app_mention") return handle_mention(session, event);
   if (event.type == "app_home_opened") {
     session.services().home.publish(session.sender().tenant(), session.sender().user_id);
     return {};
@@ -224,7 +174,7 @@ Outcome handle_event(Session& session, const ChannelEvent& event) {
   if (event.type.starts_with("pin_")) return on_pin(session, event);
   if (event.type.starts_with("reaction_")) return on_reaction(session, event);
   if (event.type.starts_with("message_")) return on_message_change(session, event);
-  return on_channel_change(session, event);
+  return handle_channel_change(session, event);
 }
 
 Outcome pin_message(Session& session, const UserMessage& message, bool has_text) {

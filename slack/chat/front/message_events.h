@@ -16,10 +16,14 @@ struct ChannelEvent {
   SlashCommand sender;
   std::string bot_user_id;
   std::string app_id;
+  bool direct = false;  // A user has written to the app in its Messages tab.
 };
 
 // Returns nothing for events that never matter, such as ordinary messages.
 [[nodiscard]] std::optional<ChannelEvent> read_channel_event(const EventCallback& callback);
+
+// The message that a pin, a reaction or an edit concerns, or "".
+[[nodiscard]] std::string message_ts_in(const ChannelEvent& event);
 
 [[nodiscard]] Outcome handle_event(Session& session, const ChannelEvent& event);
 

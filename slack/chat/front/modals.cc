@@ -174,16 +174,6 @@ Outcome with_reply_target(const SlashCommand& sender, Outcome outcome) {
   return outcome;
 }
 
-// Keeps the modal open, with `message` below its first input.
-Outcome form_error(const FormValues& values, std::string_view message) {
-  std::string input = "status";
-  for (const char* candidate : {"title", "update", "text"}) {
-    if (values.contains(candidate)) input = candidate;
-  }
-  return {.body = json_text(
-              {{"response_action", "errors"}, {"errors", {{input, plain_text(message)}}}})};
-}
-
 // Returns a warning for each changed input whose field somebody else has changed too, and makes
 // the next submission overwrite what the warning shows.
 std::vector<std::string> warn_of_stale(
@@ -209,12 +199,22 @@ std::vector<std::string> warn_of_stale(
 
 }  // namespace
 
+Outcome form_error(const FormValues& values, std::string_view message) {
+  std::string input = "status";
+  for (const char* candidate : {"title", "update", "text"}) {
+    if (values.contains(candidate)) input = candidate;
+  }
+  return {.body = json_text(
+              {{"response_action", "errors"}, {"errors", {{input, plain_text(message)}}}})};
+}
+
 Outcome open_form(Session& session, const OpenForm& form, bool quiet) {
   const SlashCommand& sender = session.sender();
   crdt::Edit edit = session.edit();
   Draft draft(edit, session.situation());
   FormState state{form.kind, sender.tenant(), sender.channel_id};
   state.from_home = session.from_home;
+  state.number = session.situation().id.number();
   if (form.kind == FormKind::kEditTask) {
     const Task* task = resolve_task(draft, form.task.value_or(TaskRef{}), form);
     if (task == nullptr || !require_present(draft, *task)) {

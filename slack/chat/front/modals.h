@@ -14,4 +14,7 @@ namespace slack::chat {
 
 [[nodiscard]] Outcome submit_form(Session& session, FormState state, const FormValues& values);
 
+// Keeps the modal open, with `message` below its first input.
+[[nodiscard]] Outcome form_error(const FormValues& values, std::string_view message);
+
 }  // namespace slack::chat

@@ -3,9 +3,30 @@
 #include <utility>
 
 #include "slack/incident/change/apply.h"
+#include "slack/incident/links/original.h"
+#include "slack/incident/links/series.h"
+#include "slack/incident/model/audience.h"
 #include "slack/incident/respond.h"
 
 namespace slack::chat {
+
+namespace {
+
+// Whether the incident is a public one of the sender's workspace, or the sender is in its audience.
+bool is_shown_to(FeatureContext& context, const ChannelId& id, const SlashCommand& sender) {
+  const auto document = context.copy_of(id.incident_key());
+  const auto notices = context.copy_of(id.notice_key());
+  if (!document || !notices) return false;
+  const Incident incident = read_incident(*document, id);
+  const std::string home = incident.channel.value_or(id).installation;
+  const bool nearby = home == sender.installation() ||
+                      (home == kDefaultWorkspace && serves_one_workspace(context.settings()));
+  return (nearby && privacy_of(*document, incident, *notices) == Privacy::kPublic) ||
+         (incident.channel && incident.channel->channel == sender.channel_id) ||
+         audience_of(*document, incident, *notices).contains(sender.user_id);
+}
+
+}  // namespace
 
 Session::Session(Services& services, SlashCommand sender, const std::string& key)
     : services_(services),
@@ -14,6 +35,14 @@ Session::Session(Services& services, SlashCommand sender, const std::string& key
       situation_(situation_of(context(), ChannelId::from_key(key).value(),
                               services.shared.settings.get(context()))) {
   situation_.user_name = sender_.user_name;
+  if (!sender_.channel_id.empty())
+    situation_.channel = {sender_.installation(), sender_.channel_id};
+  situation_.has_older_peer = [this] { return context().has_older_peer(kSeriesVersion); };
+  situation_.find_original = [this](const std::string& name) {
+    return find_original(
+        context(), name, situation_.id, sender_.tenant(),
+        [this](const ChannelId& id) { return is_shown_to(context(), id, sender_); });
+  };
   situation_.history = [this](crdt::WallTime since) {
     return load_history(context(), situation_.id, document(), since);
   };
@@ -42,12 +71,26 @@ std::optional<users::Answer> Session::look_up_sender() {
   return unanswered("no answer");
 }
 
+bool Session::look_up_time_zone() {
+  const auto lookup = look_up_sender();
+  if (!lookup) return false;
+  const std::string& zone = lookup->person.time_zone;
+  const auto offset = lookup->membership ? std::optional(lookup->membership->utc_offset)
+                                         : context().utc_offset(zone, context().slack_time());
+  if (!offset) return true;
+  situation_.sender_offset = [&context = context(), zone, offset](crdt::WallTime time) {
+    return context.utc_offset(zone, time).value_or(*offset);
+  };
+  return true;
+}
+
 std::function<void(const std::string&)> Session::late_reply() {
   return [send = late_message()](const std::string& markup) { send(*reply_with(markup).reply); };
 }
 
 std::function<void(const Message&)> Session::late_message() {
-  return [&context = context(), sender = sender_](const Message& message) {
+  return [&context = context(), sender = sender_, id = situation_.id](Message message) {
+    bind_buttons(message, id);
     const std::string reply = to_ephemeral_json(message);
     const auto ignore = [](const ApiOutcome&) {};
     if (!sender.response_url.empty()) {

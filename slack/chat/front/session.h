@@ -52,6 +52,9 @@ class Session {
   // Asks Slack about the sender. Return defer_reply() while the result is empty.
   [[nodiscard]] std::optional<users::Answer> look_up_sender();
 
+  // Sets Situation::sender_offset if the zone is known. Returns false while Slack is being asked.
+  [[nodiscard]] bool look_up_time_zone();
+
   // Sends a message to the sender later, for example when a call fails.
   [[nodiscard]] std::function<void(const Message&)> late_message();
   [[nodiscard]] std::function<void(const std::string& markup)> late_reply();

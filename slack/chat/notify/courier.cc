@@ -50,7 +50,9 @@ MessageText compose(const Turn& turn, const Batch& batch) {
     out.buttons({offer_command("Snooze for an hour", "snooze 1h"),
                  offer_command("Snooze for a day", "snooze 24h")});
   }
-  return text_of(out.finish());
+  Message message = out.finish();
+  bind_buttons(message, turn.handle.id);
+  return text_of(message);
 }
 
 // Proposes a search of a channel's history. `on_page` returns true to end the search early.

@@ -65,6 +65,7 @@ std::string_view channel_emoji(const Event& event) {
       return "👤";
     case kWithdrawn:
     case kRenamed:
+    case kMarked:
     case kPhaseChanged:
     case kUpdatePosted:
     case kUpdateWithdrawn:

@@ -5,6 +5,7 @@
 #include "crdt/base/planted.h"
 #include "crdt/types/core_leaf.h"
 #include "crdt/types/handled_set.h"
+#include "slack/incident/change/corrections.h"
 #include "slack/incident/change/lifecycle.h"
 #include "slack/incident/change/page_changes.h"
 #include "slack/incident/change/task_commands.h"
@@ -51,6 +52,12 @@ bool apply_command(Draft& draft, const Command& command, std::size_t index) {
     set_incident(draft, *change);
   } else if (std::holds_alternative<ReopenIncident>(command)) {
     reopen_incident(draft);
+  } else if (const auto* set = std::get_if<SetTime>(&command)) {
+    if (const auto time = past_time(draft, set->time)) set_key_time(draft, set->which, time);
+  } else if (const auto* mark = std::get_if<SetMark>(&command)) {
+    set_mark(draft, *mark);
+  } else if (const auto* note_change = std::get_if<ChangeNote>(&command)) {
+    change_note(draft, *note_change);
   } else if (const auto* role = std::get_if<SetRole>(&command)) {
     set_role(draft, *role);
   } else if (const auto* snooze = std::get_if<Snooze>(&command)) {
@@ -77,6 +84,9 @@ void apply_field(Draft& draft, const SetField& set) {
     if (task == nullptr) return draft.refuse({"That task no longer exists."});
     if (id.kind != FieldKind::kRemoved && !require_present(draft, *task)) return;
     draft.show(id.task);
+  } else if (id.kind >= FieldKind::kStarted) {
+    // A button's value is not checked as a command is.
+    return draft.refuse({"Please give that correction again as a command."});
   } else if (shows_conflicts(id.kind) && !ensure_declared(draft)) {
     return;
   }

@@ -8,7 +8,9 @@
 #include "slack/feature/field_write.h"
 #include "slack/incident/change/event_type.h"
 #include "slack/incident/model/alert_marks.h"
+#include "slack/incident/model/incident.h"
 #include "slack/outbound/mrkdwn.h"
+#include "slack/text/calendar.h"
 
 namespace slack::incident {
 
@@ -29,14 +31,38 @@ Field Draft::field(const FieldId& id) const {
 
 std::string Draft::value(const FieldId& id) const {
   const crdt::Leaf* shown = field(id).shown;
+  const bool has_default = id.kind == FieldKind::kStarted || id.kind == FieldKind::kResolvedAt;
+  if (has_default && (shown == nullptr || shown->value.empty()))
+    return timestamp_text(default_time(id.kind));
   if (shown == nullptr) return std::string(initial_value(id.kind, settings().statuses));
   const auto task = id.kind == FieldKind::kText ? tasks_.find(id.task) : tasks_.end();
   return task != tasks_.end() ? task->second.markup() : value_of(document(), id, *shown);
 }
 
+crdt::WallTime Draft::default_time(FieldKind kind) const {
+  if (kind == FieldKind::kResolvedAt) return field({FieldKind::kPhase}).time();
+  const Incident stored = read_incident(document(), situation_.id);
+  const crdt::WallTime declared = stored.declared ? stored.declared_at : activity_.time;
+  return std::min(declared,
+                  parse_rfc3339(field({FieldKind::kDetected}).value()).value_or(declared));
+}
+
+FieldId Draft::resolution() const {
+  const bool own = edit_.written(FieldId{FieldKind::kPhase}.path()) != nullptr;
+  return resolution_field(own ? activity_.request
+                              : read_incident(document(), situation_.id).resolved_in);
+}
+
 FieldVersion Draft::version(const FieldId& id) const {
   const crdt::Leaf* own = edit_.written(id.path());
   return own != nullptr ? FieldVersion{own->dot} : version_of(document(), id.path());
+}
+
+std::optional<History> Draft::history_since(crdt::WallTime since) {
+  auto history = situation_.history(since);
+  if (history) return *std::move(history);
+  refuse({"This peer is repairing its copy of the timeline. Please try again in a moment."});
+  return std::nullopt;
 }
 
 Task& Draft::keep(Task task) {
@@ -102,6 +128,7 @@ bool Draft::set(const FieldId& id, const std::string& value) {
     event.type = EventType::kConflictSettled;
     event.subject = id.path();
   }
+  if (event.type == EventType::kReopened) event.at = this->value(resolution());
   write(id, value);
   if (event.type == EventType::kResolved || event.type == EventType::kWithdrawn) {
     mark_alerts_seen(edit_);

@@ -14,6 +14,7 @@
 
 #include "crdt/document/edit.h"
 #include "slack/feature/field_write.h"
+#include "slack/incident/change/typed_time.h"
 #include "slack/incident/model/history.h"
 #include "slack/incident/model/press.h"
 #include "slack/incident/model/tasks.h"
@@ -39,6 +40,14 @@ struct Situation {
   std::function<bool(const std::string& actor)> may_page = [](const std::string&) { return true; };
   // Whether any step of the policy or schedule has someone to notify now.
   std::function<bool(const std::string& name)> reaches_anyone = [](const auto&) { return true; };
+  OffsetAt sender_offset{};  // Empty if the sender's time zone is unknown.
+  // Takes SetMark::original. Returns nothing for an incident that the sender may not see.
+  std::function<std::optional<ChannelId>(const std::string&)> find_original = [](const auto&) {
+    return std::nullopt;
+  };
+  std::optional<ChannelId> channel{};  // Where a request from Slack was made.
+  // Whether a peer of a release that has one incident per channel is a member.
+  std::function<bool()> has_older_peer = [] { return false; };
 };
 
 struct Offer {
@@ -90,6 +99,11 @@ class Draft {
   [[nodiscard]] Field field(const FieldId& id) const;
   [[nodiscard]] std::string value(const FieldId& id) const;
   [[nodiscard]] FieldVersion version(const FieldId& id) const;
+  // The field with the time of the present resolution. REQUIRES a resolved incident.
+  [[nodiscard]] FieldId resolution() const;
+
+  // Returns nothing if it refused the draft.
+  [[nodiscard]] std::optional<History> history_since(crdt::WallTime since);
 
   // Tasks stay valid as long as the draft. task() returns nullptr for an unknown id.
   [[nodiscard]] const Task* task(std::string_view id);
@@ -125,6 +139,7 @@ class Draft {
   [[nodiscard]] const std::optional<Question>& refusal() const { return refusal_; }
 
  private:
+  [[nodiscard]] crdt::WallTime default_time(FieldKind kind) const;
   Task& keep(Task task);
   [[nodiscard]] bool has_room(std::string_view value, bool grows);
   void write(const FieldId& id, const std::string& value);

@@ -51,6 +51,14 @@ struct Transition {
       return on ? kPlaybookApplied : kPlaybookWithdrawn;
     case FieldKind::kSnooze:
       return kSnoozed;
+    case FieldKind::kStarted:
+      return kStartCorrected;
+    case FieldKind::kDetected:
+      return kDetectionCorrected;
+    case FieldKind::kResolvedAt:
+      return kResolutionCorrected;
+    case FieldKind::kMark:
+      return kMarked;
     case FieldKind::kPinned:
       break;
   }

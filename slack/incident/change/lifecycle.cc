@@ -15,13 +15,6 @@ namespace {
 
 bool is_declared(const Draft& draft) { return draft.value({FieldKind::kDeclared}) == kOn; }
 
-bool require_declared(Draft& draft) {
-  if (is_declared(draft)) return true;
-  draft.refuse({"No incident has been declared in this channel.",
-                {offer_command("Declare one", "declare")}});
-  return false;
-}
-
 bool require_permission(Draft& draft, const Permission& permission, std::string_view action) {
   constexpr std::size_t kNamedMax = 10;
   if (permission.permits(draft.actor(), draft.value({FieldKind::kLead}))) return true;
@@ -100,7 +93,12 @@ void refuse_second_declaration(Draft& draft, const Declare& declare) {
                         (resolved ? "a resolved incident" : "an incident") +
                         (title.empty() ? "." : ": " + title),
                     offer_new_channel(declare)};
-  if (resolved) question.offers.push_back(offer_command("Reopen this one", "reopen"));
+  if (resolved) {
+    question.message += draft.situation().has_older_peer()
+                            ? "\nIt can have another once all Muster peers have been upgraded."
+                            : "\nTo start the next, begin a message in Slack with `declare`.";
+    question.offers.push_back(offer_command("Reopen this one", "reopen"));
+  }
   if (!declare.title.empty() && declare.title != title) {
     question.offers.push_back({"Rename this one", {SetField{{FieldKind::kTitle}, declare.title}}});
   }
@@ -114,10 +112,23 @@ bool require_channel(Draft& draft, const Declare& declare) {
   return false;
 }
 
+// The name of a later incident is not that of its channel.
+void store_address(Draft& draft) {
+  const Situation& situation = draft.situation();
+  if (situation.id.number() > 1 && situation.channel && draft.document().at(kAddressPath).empty())
+    draft.edit().write(kAddressPath, situation.channel->name());
+}
+
 }  // namespace
 
 void change_field(Draft& draft, const FieldId& id, const std::string& value) {
+  // Settling a conflict in favor of the resolution must not lose a correction of its time.
+  const bool confirms =
+      id.kind == FieldKind::kPhase && value == kResolved && draft.value(id) == kResolved;
+  const std::string corrected(confirms ? draft.field(draft.resolution()).value() : "");
   if (draft.refusal() || !is_permitted(draft, id, value) || !draft.set(id, value)) return;
+  if (confirms) return keep_resolution_time(draft, corrected);
+  if (id.kind == FieldKind::kDeclared) store_address(draft);
   if (draft.activity().events.back().type == EventType::kResolved) record_follow_ups(draft);
   if (id.kind != FieldKind::kSeverity || draft.undoing()) return;
   apply_playbooks_of(draft, value);
@@ -125,6 +136,19 @@ void change_field(Draft& draft, const FieldId& id, const std::string& value) {
   const Severity* severity = find_severity(draft.settings(), value);
   if (severity != nullptr && !is_alert_source(draft.actor()))
     page_for_setting(draft, severity->page);
+}
+
+void keep_resolution_time(Draft& draft, const std::string& time) {
+  if (time.empty() || draft.value({FieldKind::kPhase}) != kResolved) return;
+  const FieldId id = draft.resolution();
+  if (draft.value(id) != time) draft.set(id, time);
+}
+
+bool require_declared(Draft& draft) {
+  if (is_declared(draft)) return true;
+  draft.refuse({"No incident has been declared in this channel.",
+                {offer_command("Declare one", "declare")}});
+  return false;
 }
 
 bool ensure_declared(Draft& draft) {

@@ -21,6 +21,11 @@ void reopen_incident(Draft& draft);
 void snooze_reminders(Draft& draft, const Snooze& snooze);
 void run_playbook(Draft& draft, const RunPlaybook& run);
 
+// If the draft has resolved the incident, dates the resolution at `time`, unless that is empty.
+void keep_resolution_time(Draft& draft, const std::string& time);
+
+// Returns false if it refused the draft.
+[[nodiscard]] bool require_declared(Draft& draft);
 // Declares the incident if necessary. Returns false if it refused the draft.
 [[nodiscard]] bool ensure_declared(Draft& draft);
 

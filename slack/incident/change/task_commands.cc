@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "crdt/base/planted.h"
+#include "slack/incident/change/corrections.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
+#include "slack/text/calendar.h"
 
 namespace slack::incident {
 namespace {
@@ -181,11 +183,14 @@ void act_on_tasks(Draft& draft, const TaskAction& action) {
   for (const Task* task : tasks) act_on_task(draft, action.action, *task);
 }
 
-void add_note(Draft& draft, const Note& note) {
+void add_note(Draft& draft, const Note& note, std::optional<crdt::WallTime> at) {
+  if (note.at) at = past_time(draft, *note.at);
+  if (at && !require_past(draft, *at)) return;
   const Activity& activity = draft.activity();
   Event event{.type = EventType::kNoteAdded,
               .subject = task_id(activity.request, activity.events.size()),
-              .after = note.text};
+              .after = note.text,
+              .at = at ? timestamp_text(*at) : ""};
   if (note.task) {
     const Task* task = resolve_task(draft, *note.task, note);
     if (task == nullptr || !require_present(draft, *task)) return;

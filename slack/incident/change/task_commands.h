@@ -13,7 +13,8 @@ namespace slack::incident {
 void add_task(Draft& draft, const Add& add, const std::string& id);
 void update_tasks(Draft& draft, const Update& update);
 void act_on_tasks(Draft& draft, const TaskAction& action);
-void add_note(Draft& draft, const Note& note);
+// `at` is the past time of a note that has no typed one.
+void add_note(Draft& draft, const Note& note, std::optional<crdt::WallTime> at = {});
 
 // Returns the one task that `ref` means, which may be a removed one. Otherwise refuses the draft
 // and returns nullptr. If several tasks match, it offers `command` for each of them.

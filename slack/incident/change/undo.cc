@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <set>
 
+#include "crdt/base/planted.h"
 #include "crdt/document/path.h"
 #include "slack/incident/change/lifecycle.h"
+#include "slack/incident/model/notes.h"
 #include "slack/incident/model/pages.h"
 
 namespace slack::incident {
@@ -12,8 +14,7 @@ namespace {
 
 bool is_reversible(const Event& event) {
   return event.field() || event.type == EventType::kDeclaredElsewhere ||
-         event.type == EventType::kTaskAdded || event.type == EventType::kNoteAdded ||
-         event.type == EventType::kNoteRemoved;
+         event.type == EventType::kTaskAdded || is_about_note(event);
 }
 
 void revert_field(Draft& draft, const FieldId& id, const Event& event) {
@@ -25,6 +26,37 @@ void revert_field(Draft& draft, const FieldId& id, const Event& event) {
   if (!id.task.empty()) draft.show(id.task);
   draft.remark({Remark::Kind::kStale, id, event.before, current,
                 shown == nullptr ? "" : shown->stamp.author});
+}
+
+// The time belongs to the incident's present resolution, which an undo may have made since.
+void revert_resolution_time(Draft& draft, const Activity& activity, const Event& event) {
+  const bool resolves = std::ranges::count(activity.events, EventType::kResolved, &Event::type) > 0;
+  if (resolves || draft.value({FieldKind::kPhase}) != kResolved) return;
+  revert_field(draft, draft.resolution(), event);
+}
+
+void revert_reopening(Draft& draft, const Event& event) {
+  const FieldId phase{FieldKind::kPhase};
+  const bool open = draft.value(phase) != kResolved;
+  revert_field(draft, phase, event);
+  if (open && !crdt::planted(crdt::Bug::kUndoMovesResolution))
+    keep_resolution_time(draft, event.at);
+}
+
+void revert_note(Draft& draft, const History& history, Event event) {
+  const bool edited_since = std::ranges::any_of(history, [&](const Activity& later) {
+    return later.actor != draft.actor() && std::ranges::any_of(later.events, [&](const Event& one) {
+             return one.type == EventType::kNoteEdited && one.subject == event.subject &&
+                    one.before == event.after;
+           });
+  });
+  if (edited_since) return draft.refuse({"Someone has edited that note since, so I left it."});
+  if (event.type != EventType::kNoteEdited) {
+    const bool added = event.type == EventType::kNoteAdded;
+    event.type = added ? EventType::kNoteRemoved : EventType::kNoteAdded;
+  }
+  std::swap(event.before, event.after);
+  draft.record(std::move(event));
 }
 
 // Returns another user who has written below `prefix` since `time`, or "".
@@ -59,7 +91,7 @@ bool is_built_upon(Draft& draft, const Activity& activity, const Event& event) {
   return true;
 }
 
-void revert(Draft& draft, const Activity& activity) {
+void revert(Draft& draft, const History& history, const Activity& activity) {
   if (activity.command) {
     return draft.refuse(
         {"That change was made by an older version of Muster, so I can't undo it."});
@@ -72,10 +104,12 @@ void revert(Draft& draft, const Activity& activity) {
   }
   for (auto event = activity.events.rbegin(); event != activity.events.rend(); ++event) {
     if (!event->task.empty() && draft.task(event->task) == nullptr) continue;  // Purged.
-    const bool noted = event->type == EventType::kNoteAdded;
-    if (noted || event->type == EventType::kNoteRemoved) {
-      draft.record({noted ? EventType::kNoteRemoved : EventType::kNoteAdded, event->task,
-                    event->label, event->subject, event->after, event->before});
+    if (is_about_note(*event)) {
+      revert_note(draft, history, *event);
+    } else if (event->type == EventType::kReopened) {
+      revert_reopening(draft, *event);
+    } else if (event->type == EventType::kResolutionCorrected) {
+      revert_resolution_time(draft, activity, *event);
     } else if (event->type == EventType::kDeclaredElsewhere) {
       draft.record(*event);  // The next undo goes further back.
       draft.tell("Your latest change declared an incident in a new channel. Undo it there.");
@@ -85,13 +119,6 @@ void revert(Draft& draft, const Activity& activity) {
       revert_field(draft, *field, *event);
     }
   }
-}
-
-std::optional<History> history_since(Draft& draft, crdt::WallTime since) {
-  auto history = draft.situation().history(since);
-  if (history) return *std::move(history);
-  draft.refuse({"This peer is repairing its copy of the timeline. Please try again in a moment."});
-  return std::nullopt;
 }
 
 // The user's latest change may be on the other side of the partition.
@@ -108,7 +135,7 @@ Question confirm_undo(const Activity& activity) {
 
 void undo_latest(Draft& draft) {
   const crdt::WallTime now = draft.activity().time;
-  const auto history = history_since(draft, now - kUndoWindow);
+  const auto history = draft.history_since(now - kUndoWindow);
   if (!history) return;
   const std::set<crdt::RequestId> undone = undone_requests(*history);
   for (auto activity = history->rbegin(); activity != history->rend(); ++activity) {
@@ -118,13 +145,13 @@ void undo_latest(Draft& draft) {
                           std::ranges::any_of(activity->events, is_reversible);
     if (!eligible) continue;
     if (draft.situation().split) return draft.refuse(confirm_undo(*activity));
-    return revert(draft, *activity);
+    return revert(draft, *history, *activity);
   }
   draft.refuse({"You have no change from the last 24 hours to undo in this channel."});
 }
 
 void undo_request(Draft& draft, const UndoRequest& undo) {
-  const auto history = history_since(draft, undo.time);
+  const auto history = draft.history_since(undo.time);
   if (!history) return;
   const auto activity = std::ranges::find(*history, undo.request, &Activity::request);
   if (activity == history->end()) {
@@ -134,7 +161,7 @@ void undo_request(Draft& draft, const UndoRequest& undo) {
   if (undone_requests(*history).contains(undo.request)) {
     return draft.refuse({"That change has already been undone."});
   }
-  revert(draft, *activity);
+  revert(draft, *history, *activity);
 }
 
 }  // namespace slack::incident

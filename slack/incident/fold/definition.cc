@@ -22,7 +22,8 @@ namespace {
 constexpr std::array<std::string_view, 13> kDimensionNames{
     "type",  "workspace", "incident", "severity", "phase", "person", "actor",
     "value", "task",      "hour",     "day",      "week",  "month"};
-constexpr std::array<std::string_view, 3> kMeasureNames{"since_declared", "task_age", "duration"};
+constexpr std::array<std::string_view, 4> kMeasureNames{"since_declared", "task_age", "duration",
+                                                        "since_started"};
 constexpr std::array<std::string_view, 6> kFunctionNames{"count", "distinct", "sum",
                                                          "min",   "max",      "mean"};
 constexpr std::size_t kModelListMax = 100;

@@ -36,7 +36,7 @@ enum class Dimension {
   kWeek,
   kMonth,
 };
-enum class Measure { kSinceDeclared, kTaskAge, kDuration };
+enum class Measure { kSinceDeclared, kTaskAge, kDuration, kSinceStarted };
 enum class Function { kCount, kDistinct, kSum, kMin, kMax, kMean, kPercentile };
 
 [[nodiscard]] std::string_view name_of(Dimension dimension);

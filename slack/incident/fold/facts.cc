@@ -54,8 +54,8 @@ FactFold::FactFold(const crdt::Document& document, const ChannelId& id, OnFact o
       incident_(read_incident(document, id)),
       tasks_(document),
       on_fact_(std::move(on_fact)),
-      phases_(incident_.declared_at,
-              incident_.resolved() ? incident_.phase.time() : crdt::WallTime::max()) {}
+      phases_(incident_.started_at,
+              incident_.resolved() ? incident_.resolved_at : crdt::WallTime::max()) {}
 
 Fact FactFold::fact_at(std::string_view type, crdt::WallTime time) const {
   Fact fact{type, unix_seconds(time), name_, incident_.severity.value()};
@@ -64,12 +64,16 @@ Fact FactFold::fact_at(std::string_view type, crdt::WallTime time) const {
     fact.phase = phases_.phase();
     fact.since_declared = fact.time - declared;
   }
+  const std::int64_t started = unix_seconds(incident_.started_at);
+  if (incident_.declared && fact.time >= started) fact.since_started = fact.time - started;
   return fact;
 }
 
 void FactFold::add(const Activity& activity) {
+  if (!incident_.mark.kind.empty()) return;
   for (const Event& event : activity.events) {
-    Fact fact = fact_at(name_of(event.type), activity.time);
+    const crdt::WallTime time = corrected_time(incident_, activity, event);
+    Fact fact = fact_at(name_of(event.type), time);
     fact.actor = activity.actor;
     fact.person = person_of(activity, event);
     fact.value = fact_value(event);
@@ -85,7 +89,7 @@ void FactFold::add(const Activity& activity) {
       fact.type = kAcknowledged;
       on_fact_(fact);
     }
-    emit(phases_.advance(activity.time, event));
+    emit(phases_.advance(time, event));
   }
 }
 

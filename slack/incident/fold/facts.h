@@ -34,6 +34,7 @@ struct Fact {
   std::optional<std::int64_t> since_declared{};
   std::optional<std::int64_t> task_age{};
   std::optional<std::int64_t> duration{};
+  std::optional<std::int64_t> since_started{};
 };
 
 class FactFold {
@@ -46,7 +47,7 @@ class FactFold {
   [[nodiscard]] const Incident& incident() const { return incident_; }
   [[nodiscard]] const TaskIndex& tasks() const { return tasks_; }
 
-  // Takes the activities in their order.
+  // Takes the activities in their order. An incident with a mark has no facts.
   void add(const Activity& activity);
   void finish();
 

@@ -8,6 +8,8 @@
 
 #include "slack/incident/grammar/command.h"
 #include "slack/incident/model/events.h"
+#include "slack/incident/model/incident.h"
+#include "slack/text/calendar.h"
 
 namespace slack::incident {
 
@@ -18,11 +20,20 @@ struct Stint {
   crdt::WallTime end;
 };
 
+// When the event happened. The time of the present resolution can have been corrected.
+[[nodiscard]] inline crdt::WallTime corrected_time(const Incident& incident,
+                                                   const Activity& activity, const Event& event) {
+  if (event.type == EventType::kNoteAdded) return parse_rfc3339(event.at).value_or(activity.time);
+  const bool resolves = event.type == EventType::kResolved && incident.resolved() &&
+                        activity.request == incident.resolved_in;
+  return resolves ? incident.resolved_at : activity.time;
+}
+
 class PhaseClock {
  public:
   // Times are clamped so that stints never overlap and lie between the two arguments.
-  PhaseClock(crdt::WallTime declared_at, crdt::WallTime end)
-      : since_(std::chrono::floor<std::chrono::seconds>(declared_at)), end_(end) {}
+  PhaseClock(crdt::WallTime start, crdt::WallTime end)
+      : since_(std::chrono::floor<std::chrono::seconds>(start)), end_(end) {}
 
   [[nodiscard]] const std::string& phase() const { return phase_; }
 

@@ -19,7 +19,7 @@ void StatsFold::add(const Fact& fact) {
 
 crdt::Bytes StatsFold::finish(const FactFold& facts, const StatusSet& statuses) const {
   const Incident& incident = facts.incident();
-  if (!incident.declared) return {};
+  if (!incident.declared || !incident.mark.kind.empty()) return {};
   const std::int64_t declared = unix_seconds(incident.declared_at);
   Stats stats;
   auto& [incidents, follow_ups, acknowledge, resolve] =
@@ -27,8 +27,8 @@ crdt::Bytes StatsFold::finish(const FactFold& facts, const StatusSet& statuses) 
   incidents.add();
   if (acknowledged_after_) acknowledge.add(static_cast<std::uint64_t>(*acknowledged_after_));
   if (incident.resolved()) {
-    resolve.add(static_cast<std::uint64_t>(
-        std::max<std::int64_t>(0, unix_seconds(incident.phase.time()) - declared)));
+    resolve.add(static_cast<std::uint64_t>(std::max<std::int64_t>(
+        0, unix_seconds(incident.resolved_at) - unix_seconds(incident.started_at))));
   }
   for (const auto& [phase, seconds] : phases_) {
     stats.phases.at(phase).add(static_cast<std::uint64_t>(seconds));

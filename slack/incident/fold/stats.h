@@ -29,7 +29,7 @@ struct Stats {
 class StatsFold {
  public:
   void add(const Fact& fact);
-  // Returns no bytes if the channel has no incident.
+  // Returns no bytes if the channel has no incident, or that has a mark.
   [[nodiscard]] crdt::Bytes finish(const FactFold& facts, const StatusSet& statuses) const;
 
  private:

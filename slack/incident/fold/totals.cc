@@ -64,9 +64,10 @@ void add_to_cell(const Model& model, const Aggregate& aggregate, const Fact& fac
     if (!value.empty()) cell.get<crdt::Distinct>().add(value);
     return;
   }
-  const auto& seconds = aggregate.measure == Measure::kSinceDeclared ? fact.since_declared
-                        : aggregate.measure == Measure::kTaskAge     ? fact.task_age
-                                                                     : fact.duration;
+  const auto& seconds = aggregate.measure == Measure::kSinceDeclared  ? fact.since_declared
+                        : aggregate.measure == Measure::kSinceStarted ? fact.since_started
+                        : aggregate.measure == Measure::kTaskAge      ? fact.task_age
+                                                                      : fact.duration;
   if (!seconds) return;
   switch (aggregate.function) {
     case Function::kSum:

@@ -17,6 +17,11 @@ bool is_task_id_prefix(std::string_view text) {
          std::all_of(text.begin(), text.end(), hex);
 }
 
+template <class... Types>
+bool holds_any_of(const Command& command) {
+  return (std::holds_alternative<Types>(command) || ...);
+}
+
 struct VerbNamer {
   std::string_view operator()(const Add&) const { return "add"; }
   std::string_view operator()(const Update&) const { return "update"; }
@@ -28,6 +33,9 @@ struct VerbNamer {
   std::string_view operator()(const Undo&) const { return "undo"; }
   std::string_view operator()(const Declare&) const { return "declare"; }
   std::string_view operator()(const ReopenIncident&) const { return "reopen"; }
+  std::string_view operator()(const SetTime&) const { return "correct"; }
+  std::string_view operator()(const SetMark&) const { return "mark"; }
+  std::string_view operator()(const ChangeNote&) const { return "correct"; }
   std::string_view operator()(const SetRole&) const { return "role"; }
   std::string_view operator()(const Snooze&) const { return "snooze"; }
   std::string_view operator()(const StartPage&) const { return "page"; }
@@ -56,6 +64,8 @@ struct VerbNamer {
   std::string_view operator()(const Show& command) const {
     if (command.report == Report::kPlaybooks) return "playbooks";
     if (command.report == Report::kSettings) return "settings";
+    if (command.report == Report::kNotes) return "notes";
+    if (command.report == Report::kFollowUps) return "follow-ups";
     if (command.report == Report::kIncidents) return "incidents";
     if (command.report == Report::kWebLink) return "web";
     return command.report == Report::kHealth ? "health" : "board";
@@ -92,6 +102,19 @@ std::optional<TaskRef> parse_ref(std::string_view word) {
   }
   if (ref.number == 0) return std::nullopt;
   return ref;
+}
+
+const TypedTime* typed_time_in(const Command& command) {
+  if (const auto* show = std::get_if<ShowPast>(&command)) return &show->time;
+  if (const auto* set = std::get_if<SetTime>(&command)) return &set->time;
+  const auto* note = std::get_if<Note>(&command);
+  return note != nullptr && note->at ? &*note->at : nullptr;
+}
+
+bool is_change(const Command& command) {
+  return holds_any_of<Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
+                      ReopenIncident, SetTime, SetMark, ChangeNote, SetRole, Snooze, StartPage,
+                      Acknowledge>(command);
 }
 
 std::string_view verb_of(const Command& command) { return std::visit(VerbNamer{}, command); }

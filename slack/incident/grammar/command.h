@@ -52,6 +52,18 @@ struct TaskRef {
   auto operator<=>(const TaskRef&) const = default;
 };
 
+// A time in the past as a user gives it. Either `ago` or `clock` is set.
+struct TypedTime {
+  std::optional<std::chrono::minutes> ago{};
+  std::optional<std::chrono::seconds> clock{};  // Since midnight.
+  std::optional<std::chrono::sys_days> date{};
+  std::optional<int> days_back{};  // 0 for "today" and 1 for "yesterday".
+  bool utc = false;                // Otherwise the time is in the sender's zone.
+
+  [[nodiscard]] bool needs_zone() const { return clock && !utc; }
+  bool operator==(const TypedTime&) const = default;
+};
+
 // --- Commands that change tasks ---
 
 struct Add {
@@ -86,8 +98,17 @@ struct TaskAction {
 struct Note {
   std::optional<TaskRef> task;
   std::string text;
+  std::optional<TypedTime> at{};
 
   bool operator==(const Note&) const = default;
+};
+
+// Edits or removes a note.
+struct ChangeNote {
+  std::string note;                   // Its number or its id. Empty for the sender's latest.
+  std::optional<std::string> text{};  // Absent to remove the note.
+
+  bool operator==(const ChangeNote&) const = default;
 };
 
 struct RunPlaybook {
@@ -127,6 +148,32 @@ struct SetIncident {
 
 struct ReopenIncident {
   bool operator==(const ReopenIncident&) const = default;
+};
+
+enum class KeyTime { kStarted, kDetected, kResolved };
+
+// Indexed by KeyTime.
+inline constexpr std::string_view kKeyTimeNames[] = {"started", "detected", "resolved"};
+
+// `started`, `detected` and `resolved` with a time. The last also resolves an open incident.
+struct SetTime {
+  KeyTime which = KeyTime::kStarted;
+  TypedTime time;
+
+  bool operator==(const SetTime&) const = default;
+};
+
+enum class MarkKind { kReal, kDrill, kFalseAlarm, kDuplicate };
+
+// Indexed by MarkKind.
+inline constexpr std::string_view kMarkNames[] = {"real", "drill", "false alarm", "duplicate"};
+inline constexpr std::string_view kPreviousWord = "previous";
+
+struct SetMark {
+  MarkKind kind = MarkKind::kReal;
+  std::string original{};  // Of a duplicate: a channel's id, an incident's id, or kPreviousWord.
+
+  bool operator==(const SetMark&) const = default;
 };
 
 struct SetRole {
@@ -192,13 +239,9 @@ struct ShowTimeline {
   bool operator==(const ShowTimeline&) const = default;
 };
 
-// `at`: the board as it was. Either `ago` or `clock` is set.
+// `at`: the board as it was.
 struct ShowPast {
-  std::optional<std::chrono::minutes> ago{};
-  std::optional<std::chrono::seconds> clock{};  // Since midnight.
-  std::optional<std::chrono::sys_days> date{};
-  std::optional<int> days_back{};  // 0 for "today" and 1 for "yesterday".
-  bool utc = false;                // Otherwise the time is in the sender's zone.
+  TypedTime time;
 
   bool operator==(const ShowPast&) const = default;
 };
@@ -213,7 +256,9 @@ enum class Report {
   kOverview,  // The incident and its open tasks: the empty command, and `status`.
   kPlaybooks,
   kSettings,
+  kNotes,
   kHealth,     // This and the following ones need Slack.
+  kFollowUps,  // The open tasks of the channel's resolved incidents.
   kWebLink,    // A personal link to the console.
   kIncidents,  // The open incidents that the sender may see.
 };
@@ -264,14 +309,21 @@ struct Ask {
   bool operator==(const Ask&) const = default;
 };
 
-using Command =
-    std::variant<Show, Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
-                 ReopenIncident, SetRole, Snooze, StartPage, Acknowledge, OnCall, List, ShowTask,
-                 ShowTimeline, ShowPast, ShowStats, OpenForm, Export, Help, Ask>;
+using Command = std::variant<Show, Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare,
+                             SetIncident, ReopenIncident, SetTime, SetMark, ChangeNote, SetRole,
+                             Snooze, StartPage, Acknowledge, OnCall, List, ShowTask, ShowTimeline,
+                             ShowPast, ShowStats, OpenForm, Export, Help, Ask>;
 
 [[nodiscard]] std::string to_text(const TaskRef& task);
+[[nodiscard]] std::string to_text(const TypedTime& time);
 // Parses "3", "#3", "7b" or "7b-3f2a".
 [[nodiscard]] std::optional<TaskRef> parse_ref(std::string_view word);
+
+// The time that the command has, or nullptr.
+[[nodiscard]] const TypedTime* typed_time_in(const Command& command);
+
+// Whether the command can change something.
+[[nodiscard]] bool is_change(const Command& command);
 
 // The verb that timeline records and logs use, such as "add" or "reopen". A static string.
 [[nodiscard]] std::string_view verb_of(const Command& command);

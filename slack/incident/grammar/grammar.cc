@@ -3,8 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "slack/incident/english/words.h"
 #include "slack/incident/grammar/message.h"
+#include "slack/incident/grammar/verbs.h"
 #include "slack/outbound/markup.h"
+#include "slack/text/ascii.h"
 
 namespace slack::incident {
 namespace {
@@ -42,6 +45,30 @@ std::vector<Command> parse(std::string_view text, const Vocabulary& vocabulary) 
     }
   }
   return std::move(message.commands);
+}
+
+bool is_greeting(std::string_view text) {
+  return grammar::skip(grammar::tokenize(text), grammar::kInterjections).empty();
+}
+
+// "previous deploy broke the cache" is not meant for another incident.
+std::optional<std::string> after_previous(std::string_view text) {
+  using namespace grammar;
+  text = trim(text);
+  if (text.size() > kInputBytesMax ||
+      to_lower(text.substr(0, kPreviousWord.size())) != kPreviousWord) {
+    return std::nullopt;
+  }
+  const std::string markup = to_markup(text);
+  const std::vector<Token> tokens = tokenize(markup);
+  if (tokens.empty() || !is(tokens[0], kPreviousWord)) return std::nullopt;
+  const Tokens rest =
+      Tokens(tokens).subspan(tokens.size() > 1 && is(tokens[1], "incident") ? 2 : 1);
+  if (skip(rest).empty()) return "";
+  if (rest[0].kind == Kind::kColon) return std::string(text_of(rest.subspan(1)));
+  const bool commands =
+      !verbs_called(rest[0].key).empty() || parse_ref(rest[0].key) || is(rest[0], "false");
+  return commands ? std::optional(std::string(text_of(rest))) : std::nullopt;
 }
 
 }  // namespace slack::incident

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -44,5 +45,13 @@ struct Vocabulary {
 // Accepts any bytes. Returns 1 to kCommandsMax commands, to be run in order. If there are several,
 // each is one that can change something, and none is Undo or declares in a new channel.
 [[nodiscard]] std::vector<Command> parse(std::string_view text, const Vocabulary& vocabulary = {});
+
+// Whether the text has only words such as "hey", or none.
+[[nodiscard]] bool is_greeting(std::string_view text);
+
+inline constexpr std::string_view kNoPreviousIncident = "This channel has no earlier incident.";
+
+// If the text is meant for the channel's previous incident, returns the command, which may be empty.
+[[nodiscard]] std::optional<std::string> after_previous(std::string_view text);
 
 }  // namespace slack::incident

@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::string_view kFirstPerson = "i i'm im i'll i've my mine myself";
 constexpr std::string_view kOpeningVerbs = "new create open start raise declare";
-constexpr std::string_view kEndingWords = "close end finish wrap cancel over resolve alarm";
+constexpr std::string_view kEndingWords = "close end finish wrap cancel over resolve";
 constexpr std::string_view kFinishedWords =
     "done finished complete completed fixed close closed resolved finish tick";
 constexpr std::string_view kLeadWords = "lead leads leading ic commander command charge";
@@ -43,7 +43,7 @@ bool is_break(const Token& token) {
 class Guesser {
  public:
   Guesser(const Input& input, Tokens tokens, bool is_task)
-      : input_(input), tokens_(tokens), is_task_(is_task) {}
+      : input_(input), tokens_(tokens), form_(form_of(tokens)), is_task_(is_task) {}
 
   Commands guess() {
     guess_from_clauses();
@@ -110,7 +110,7 @@ class Guesser {
     const auto split = std::ranges::find_if(tokens_, is_break);
     if (is_task_ || (split != tokens_.end() && split->kind == Kind::kColon)) return;
     const Tokens without_opener =
-        is_function_word(tokens_[0]) && form_of(tokens_) == SentenceForm::kChatter && !negates()
+        is_function_word(tokens_[0]) && form_ == SentenceForm::kChatter && !negates()
             ? tokens_.subspan(1)
             : Tokens();
     const Tokens front = split == tokens_.end() ? Tokens() : skip({tokens_.begin(), split});
@@ -174,7 +174,7 @@ class Guesser {
     }
     const auto act = [&](Action action) { guesses_.emplace_back(TaskAction{action, {*task}}); };
     const bool past = tokens_[0].key.ends_with("ed") || tokens_.back().key.ends_with("ed");
-    if (form_of(tokens_) == SentenceForm::kQuestion || (negates() && !has(kFirstPerson))) {
+    if (form_ == SentenceForm::kQuestion || (negates() && !has(kFirstPerson))) {
       guesses_.emplace_back(ShowTask{*task});
     } else if (negates()) {
       act(Action::kDrop);
@@ -235,12 +235,12 @@ class Guesser {
         guesses_.emplace_back(SetRole{token.key, *user});
     }
     if (!hands_over && !is_about(kLeadWords)) return;
-    const bool appoints = user && !negates() && form_of(tokens_) != SentenceForm::kQuestion;
+    const bool appoints = user && !negates() && form_ != SentenceForm::kQuestion;
     guesses_.push_back(appoints ? Command(SetIncident{.lead = user}) : Show{});
   }
 
   void guess_phase() {
-    if (negates() || form_of(tokens_) == SentenceForm::kQuestion) return;
+    if (negates() || form_ == SentenceForm::kQuestion) return;
     const auto offer = [&](std::string_view phase) {
       SetIncident set{.phase = std::string(phase)};
       if (!is_task_ && tokens_.size() > 2) set.update = text_of(tokens_);
@@ -250,6 +250,8 @@ class Guesser {
       // "add monitoring" is a task.
       if (is_about(phase) && (!is_task_ || has("to as it this"))) offer(phase);
     }
+    if (has("false") && is_about("alarm")) guesses_.emplace_back(SetMark{MarkKind::kFalseAlarm});
+    if (!is_task_ && has("drill")) guesses_.emplace_back(SetMark{MarkKind::kDrill});
     if (is_about("mitigated stable") && !is_task_) offer("monitoring");
     const bool of_incident = is_about("incident this it") || (!is_task_ && tokens_.size() <= 2);
     if (has("reopen reopening re-open") && (of_incident || !is_task_)) {
@@ -261,11 +263,10 @@ class Guesser {
 
   void guess_report() {
     // A statement that has one of these words does not ask for a report.
-    const SentenceForm form = form_of(tokens_);
-    if (form == SentenceForm::kLabeled || form == SentenceForm::kStatement) return;
+    if (form_ == SentenceForm::kLabeled || form_ == SentenceForm::kStatement) return;
     const bool fetches =
         is(tokens_[0], "show give tell get list send catch bring fill pull see export generate");
-    if (is_task_ && !fetches && form == SentenceForm::kInstruction) return;
+    if (is_task_ && !fetches && form_ == SentenceForm::kInstruction) return;
     const bool to_me = tokens_.size() > 2 && tokens_[1].key == kMe && has("up in");
     if (has("how") && has("i we") && has("do can to")) {
       guesses_.emplace_back(Help{help_topic()});
@@ -322,6 +323,7 @@ class Guesser {
 
   const Input& input_;
   Tokens tokens_;
+  SentenceForm form_;
   bool is_task_;
   Commands guesses_;
 };

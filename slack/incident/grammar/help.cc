@@ -18,6 +18,7 @@ constexpr std::size_t kCommandNameCharsMax = 32;  // Slack's limit for a slash c
 constexpr std::pair<Section, std::string_view> kSectionTitles[] = {
     {Section::kTasks, "Tasks"},
     {Section::kIncident, "The incident"},
+    {Section::kCorrections, "Corrections"},
     {Section::kPaging, "Paging"},
     {Section::kOther, "Other"}};
 

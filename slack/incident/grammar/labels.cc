@@ -85,6 +85,14 @@ struct Labeler {
     return note.task ? "Add as note to " + numbers_of({*note.task}) : "Add as note";
   }
 
+  std::string operator()(const ChangeNote& change) const {
+    return change.text ? "Edit the note" : "Remove the note";
+  }
+  std::string operator()(const SetTime& set) const { return "Record: " + to_text(set); }
+  std::string operator()(const SetMark& mark) const {
+    return "Mark as " + std::string(kMarkNames[static_cast<std::size_t>(mark.kind)]);
+  }
+
   std::string operator()(const List& list) const {
     if (list == List{}) return "Show tasks";
     if (list == List{Scope::kMine}) return "Show my tasks";

@@ -105,6 +105,15 @@ Match read_arguments(Shape shape, const Call& call) {
     case Shape::kIncidents:
       if (!call.input.from_person()) return std::nullopt;
       return without_arguments(call, "open", Show{Report::kIncidents});
+    case Shape::kNotes:
+      if (!call.input.from_person()) return std::nullopt;
+      return without_arguments(call, "", Show{Report::kNotes});
+    case Shape::kFollowUps:
+      if (!call.input.from_person()) return std::nullopt;
+      return without_arguments(call, "", Show{Report::kFollowUps});
+    case Shape::kPrevious:
+      if (!call.input.from_person()) return std::nullopt;
+      return without_arguments(call, "incident", Ask{std::string(kNoPreviousIncident)});
     case Shape::kSettings:
       return without_arguments(call, "", Show{Report::kSettings});
     case Shape::kHealth:
@@ -323,7 +332,8 @@ std::string_view inside_formatting(std::string_view line) {
 }  // namespace
 
 Match read_command(const Input& input, Tokens tokens) {
-  // A phrase with task numbers comes first: "resolve 3" finishes a task.
+  if (Match match = read_correction(input, tokens)) return match;
+  // A phrase with task numbers comes next: "resolve 3" finishes a task.
   const Phrase phrase = scan_phrase(tokens, input.vocabulary.statuses);
   const bool numbered = !phrase.tasks.empty();
   if (Match match = numbered ? read_task_phrase(input, tokens, phrase) : std::nullopt) return match;

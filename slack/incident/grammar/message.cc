@@ -56,7 +56,9 @@ bool is_about_tasks(const Command& command) {
 // whole message. In a later line, it runs to the next command.
 bool has_long_text(const Command& command) {
   const SetIncident* set = std::get_if<SetIncident>(&command);
-  return std::holds_alternative<Note>(command) || (set != nullptr && set->update);
+  const ChangeNote* change = std::get_if<ChangeNote>(&command);
+  return std::holds_alternative<Note>(command) || (set != nullptr && set->update) ||
+         (change != nullptr && change->text);
 }
 
 bool has_task_text(const Command& command) {

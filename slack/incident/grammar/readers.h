@@ -35,6 +35,16 @@ struct Call {
 [[nodiscard]] Match read_moment(const Call& call);
 // Reads tokens such as "for 2 hours".
 [[nodiscard]] std::optional<std::chrono::minutes> duration_in(Tokens tokens);
+// Reads tokens such as "13:50", "yesterday at 9pm UTC" or "20 minutes ago".
+[[nodiscard]] std::optional<TypedTime> time_in(Tokens tokens);
+// Whether all words could belong to a time. "at 14:05 restart the database" is a task.
+[[nodiscard]] bool is_about_time(Tokens tokens);
+
+// --- correction_readers.cc ---
+
+// Reads a key time, a mark, a note at a past time, or a change to a note. These come before task
+// numbers, because "20m" and the "13" of "13:50" look like them.
+[[nodiscard]] Match read_correction(const Input& input, Tokens tokens);
 
 // --- paging_readers.cc ---
 

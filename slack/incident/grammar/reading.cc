@@ -38,6 +38,9 @@ struct LimitCheck {
   Excess operator()(const Note& note) const {
     return text_excess("note", note.text, kTextCharsMax);
   }
+  Excess operator()(const ChangeNote& change) const {
+    return text_excess("note", change.text.value_or(""), kTextCharsMax);
+  }
   Excess operator()(const Declare& declare) const {
     return text_excess("title", declare.title, kTitleCharsMax);
   }
@@ -86,11 +89,6 @@ struct LimitCheck {
   }
 };
 
-template <class... Types>
-bool holds_any_of(const Command& command) {
-  return (std::holds_alternative<Types>(command) || ...);
-}
-
 }  // namespace
 
 Reading ask(std::string message, Commands options) {
@@ -116,11 +114,6 @@ bool is_question(Tokens line) {
   if (line.empty()) return false;
   const std::string_view last = line.back().raw;
   return last.ends_with('?') || last.ends_with("？") || last.ends_with("?!");
-}
-
-bool is_change(const Command& command) {
-  return holds_any_of<Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
-                      ReopenIncident, SetRole, Snooze, StartPage, Acknowledge>(command);
 }
 
 std::optional<std::string> exceeded_limit(const Command& command) {

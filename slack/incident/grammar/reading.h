@@ -48,9 +48,6 @@ struct Input {
 // Whether the line ends with a question mark.
 [[nodiscard]] bool is_question(Tokens line);
 
-// Whether the command can change something.
-[[nodiscard]] bool is_change(const Command& command);
-
 // Returns a message if the command exceeds a limit of command.h.
 [[nodiscard]] std::optional<std::string> exceeded_limit(const Command& command);
 

@@ -73,34 +73,35 @@ std::optional<std::chrono::seconds> parse_typed_clock(std::string text) {
   return *clock % hours(12) + hours(afternoon ? 12 : 0);
 }
 
-// Takes the words about the day and the zone into `show`, and returns the others, joined.
-std::string take_day_and_zone(std::string_view text, ShowPast& show) {
+// Takes the words about the day and the zone into `time`, and returns the others, joined.
+std::string take_day_and_zone(std::string_view text, TypedTime& time) {
   std::string rest;
   for (std::string_view word : split(text, ' ')) {
     while (!word.empty() && std::string_view(",.?!").find(word.back()) != word.npos) {
       word.remove_suffix(1);
     }
-    const bool has_day = show.date || show.days_back;
+    const bool has_day = time.date || time.days_back;
     if (const auto date = has_day ? std::nullopt : parse_date(word.substr(0, 10))) {
-      show.date = date;
+      time.date = date;
       word.remove_prefix(word.substr(10).starts_with('t') ? 11 : 10);
     }
     if (word.ends_with('z') && word.find(':') != word.npos) {
-      show.utc = true;
+      time.utc = true;
       word.remove_suffix(1);
     }
     if (has_word("utc gmt", word)) {
-      show.utc = true;
+      time.utc = true;
     } else if (!has_day && has_word("today yesterday", word)) {
-      show.days_back = word == "today" ? 0 : 1;
-    } else if (!has_word("at on", word) && !has_word(kCourtesies, word)) {
+      time.days_back = word == "today" ? 0 : 1;
+    } else if (!has_word("at on about around", word) && !has_word(kCourtesies, word)) {
       rest += word;
     }
   }
   return rest;
 }
 
-// Whether all words could belong to a time. "at 14:05 restart the database" is a task.
+}  // namespace
+
 bool is_about_time(Tokens tokens) {
   constexpr std::string_view kTimeWords =
       "a an at on of the in this last about around ago am pm noon midnight morning afternoon "
@@ -118,11 +119,21 @@ bool is_about_time(Tokens tokens) {
   });
 }
 
-}  // namespace
-
 std::optional<std::chrono::minutes> duration_in(Tokens tokens) {
   const auto text = joined_amount(tokens, "for the next and");
   return text ? parse_duration(*text) : std::nullopt;
+}
+
+std::optional<TypedTime> time_in(Tokens tokens) {
+  TypedTime time;
+  std::string rest = take_day_and_zone(to_lower(text_of(tokens)), time);
+  if (rest.ends_with("ago") && time == TypedTime{}) {
+    if (rest.starts_with('a')) rest.replace(0, rest.starts_with("an") ? 2 : 1, "1");
+    time.ago = parse_duration(std::string_view(rest).substr(0, rest.size() - 3));
+    return time.ago && *time.ago <= kLookBackMax ? std::optional(time) : std::nullopt;
+  }
+  time.clock = parse_typed_clock(rest == "noon" ? "12:00" : rest == "midnight" ? "0:00" : rest);
+  return time.clock ? std::optional(time) : std::nullopt;
 }
 
 Match read_duration(const Call& call) {
@@ -164,20 +175,14 @@ Match read_period(const Call& call) {
 Match read_moment(const Call& call) {
   const std::string_view how =
       "Give a time such as `at 14:05`, `at yesterday 9pm` or `at 20m ago`.";
-  ShowPast show;
-  const std::string rest = take_day_and_zone(to_lower(text_of(call.arguments)), show);
-  if (rest.ends_with("ago") && show == ShowPast{}) {
-    show.ago = parse_duration(std::string_view(rest).substr(0, rest.size() - 3));
-    if (show.ago && *show.ago <= kLookBackMax) return Reading{show};
-    show.ago.reset();
-  }
-  show.clock = parse_typed_clock(rest == "noon" ? "12:00" : rest == "midnight" ? "0:00" : rest);
-  if (show.clock) return Reading{show};
+  if (const auto time = time_in(call.arguments)) return Reading{ShowPast{*time}};
+  TypedTime hour;
+  const std::string rest = take_day_and_zone(to_lower(text_of(call.arguments)), hour);
   if (rest.empty()) return ask(std::string(how), {ShowTimeline{}});
   if (!is_about_time(call.arguments)) return std::nullopt;
-  show.clock = parse_typed_clock(rest + ":00");
+  hour.clock = parse_typed_clock(rest + ":00");
   return ask_or_add(
-      call.input, show.clock ? Commands{show} : Commands{},
+      call.input, hour.clock ? Commands{ShowPast{hour}} : Commands{},
       in_quotes(text_of(call.arguments)) + " is not a time that I can read. " + std::string(how));
 }
 

@@ -103,9 +103,27 @@ struct CommandWriter {
   }
 
   std::string operator()(const Note& note) const {
-    const std::string head = note.task ? "note " + to_text(*note.task) : "note";
+    std::string head = note.task ? "note " + to_text(*note.task) : "note";
+    if (note.at) return head.append(" at ").append(to_text(*note.at)).append(": ") + note.text;
     const std::string plain = head + ": " + note.text;
     return is_portable(note.text) && reads_as(plain, note) ? plain : head + exact_text(note.text);
+  }
+
+  std::string operator()(const ChangeNote& change) const {
+    const std::string note = change.note.empty() ? "note" : "note " + change.note;
+    return change.text ? "edit " + note + ": " + *change.text : "remove " + note;
+  }
+
+  std::string operator()(const SetTime& set) const {
+    return std::string(kKeyTimeNames[static_cast<std::size_t>(set.which)]) + ' ' +
+           to_text(set.time);
+  }
+
+  std::string operator()(const SetMark& mark) const {
+    std::string out = "mark as " + std::string(kMarkNames[static_cast<std::size_t>(mark.kind)]);
+    if (mark.original.empty()) return out;
+    const bool channel = mark.original != kPreviousWord && mark.original.find('/') == out.npos;
+    return out + " of " + (channel ? "<#" + mark.original + '>' : mark.original);
   }
 
   std::string operator()(const Declare& declare) const {
@@ -196,14 +214,7 @@ struct CommandWriter {
   std::string operator()(const ShowTimeline& show) const {
     return (show.task ? "history " + to_text(*show.task) : "timeline") + written_page(show.page);
   }
-  std::string operator()(const ShowPast& show) const {
-    if (show.ago) return "at " + std::to_string(show.ago->count()) + "m ago";
-    std::string out = "at ";
-    if (show.date) out += date_text(*show.date) + ' ';
-    if (show.days_back) out += *show.days_back == 0 ? "today " : "yesterday ";
-    return out + clock_text(show.clock.value_or(std::chrono::seconds(0))) +
-           (show.utc ? " UTC" : "");
-  }
+  std::string operator()(const ShowPast& show) const { return "at " + to_text(show.time); }
   std::string operator()(const ShowStats& show) const {
     return "stats " +
            (show.period.count() == 0 ? "all" : std::to_string(show.period.count()) + 'd');
@@ -222,6 +233,13 @@ struct CommandWriter {
 
 }  // namespace
 }  // namespace grammar
+
+std::string to_text(const TypedTime& time) {
+  if (time.ago) return std::to_string(time.ago->count()) + "m ago";
+  std::string out = time.date ? date_text(*time.date) + ' ' : "";
+  if (time.days_back) out += *time.days_back == 0 ? "today " : "yesterday ";
+  return out + clock_text(time.clock.value_or(std::chrono::seconds(0))) + (time.utc ? " UTC" : "");
+}
 
 std::string to_text(const Command& command) {
   return std::visit(grammar::CommandWriter{}, command);

@@ -52,7 +52,8 @@ constexpr Verb kVerbTable[] = {
 
     {Section::kIncident, Shape::kDeclaration, "declare", "",
      "declare [--new] TITLE [sev N] [@lead]", "Declare an incident here, or in a new channel.",
-     "`--new` creates a public channel and `--private` a private one. You can also end with \"in a "
+     "After a resolution, it starts the channel's next incident. `--new` creates a public channel "
+     "and `--private` a private one. You can also end with \"in a "
      "new channel\". `declare` alone opens a form."},
     {Section::kIncident, Shape::kPhase, "status", "phase", "status;status PHASE [TEXT]",
      "Show the incident and its open tasks, or set its phase.",
@@ -91,6 +92,26 @@ constexpr Verb kVerbTable[] = {
      "Reopen the resolved incident."},
     {Section::kIncident, Shape::kFormat, "export", "postmortem post-mortem", "export [json]",
      "Export the postmortem as Markdown or JSON."},
+    {Section::kIncident, Shape::kFollowUps, "follow-ups followups", "", "follow-ups",
+     "List the open tasks of this channel's resolved incidents."},
+    {Section::kIncident, Shape::kPrevious, "previous", "", "previous [COMMAND]",
+     "Show the channel's previous incident, or run a command on it.",
+     "For example, `previous done 3` or `previous export`."},
+
+    {Section::kCorrections, Shape::kCorrection, "started detected", "",
+     "started 13:50;detected 2pm;resolved 20m ago",
+     "Set when the incident started, was detected or was resolved.",
+     "Times are in your time zone, and have the same forms as for `at`. The last command also "
+     "resolves an open incident."},
+    {Section::kCorrections, Shape::kNotes, "notes", "",
+     "notes;note at 13:50: TEXT;edit note 2: TEXT;remove note 2",
+     "List the notes, add one at a past time, or change one.",
+     "Without a number, `edit note` and `remove note` mean your latest note."},
+    {Section::kCorrections, Shape::kCorrection, "drill duplicate", "",
+     "drill;false alarm;duplicate of #channel;mark as real",
+     "Keep the incident out of statistics, or count it again.",
+     "A false alarm or a duplicate is also resolved. A duplicate names a channel, an incident's "
+     "id, or `previous`."},
 
     {Section::kPaging, Shape::kPage, "page", "", "page @ann [TEXT];page POLICY[: TEXT]",
      "Page people, or start an escalation policy.",

@@ -40,6 +40,8 @@ enum class Shape {
   kMoment,
   kPage,
   kOnCall,
+  kCorrection,  // See read_correction().
+  kPrevious,    // See after_previous().
   // No arguments.
   kAcknowledge,
   kReopen,
@@ -47,10 +49,12 @@ enum class Shape {
   kSettings,
   kHealth,
   kIncidents,
+  kNotes,
+  kFollowUps,
   kWeb,
 };
 
-enum class Section { kTasks, kIncident, kPaging, kOther };
+enum class Section { kTasks, kIncident, kCorrections, kPaging, kOther };
 
 struct Verb {
   Section section;

@@ -7,6 +7,7 @@
 #include "slack/feature/token_store.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/links/merge.h"
+#include "slack/incident/links/series.h"
 #include "slack/incident/model/incident.h"
 
 namespace slack::incident {
@@ -136,6 +137,14 @@ ChannelId find_incident(FeatureContext& context, const Tenant& tenant, const std
   return incidents_of(context, tenant, channel).front();
 }
 
+std::optional<ChannelId> incident_named(FeatureContext& context, std::string_view name) {
+  auto id = ChannelId::from_name(name);
+  if (id && is_slack_id(id->installation) && is_slack_id(id->channel) && !id->is_placeholder()) {
+    id = find_incident(context, {id->installation}, id->channel);
+  }
+  return id;
+}
+
 void claim_channel(FeatureContext& context, const Tenant& tenant, const std::string& channel) {
   const bool on_grid = is_slack_id(tenant.enterprise);
   if (!on_grid && !is_stored(context, link_key(channel))) return;
@@ -148,15 +157,16 @@ void claim_channel(FeatureContext& context, const Tenant& tenant, const std::str
   const crdt::Rank now{context.slack_time().time_since_epoch().count()};
   if (!write_links(context, tenant, channel, incidents, now)) return;
   merge_incidents(context, incidents);
-  update_installation(context, incidents.front(), tenant);
+  update_installation(context, series_of(context, incidents.front()).back(), tenant);
 }
 
 bool move_incident(FeatureContext& context, const ChannelId& incident, const Tenant& tenant,
                    const std::string& channel) {
   // The lowest rank puts it before an incident that a command in the channel has begun meanwhile.
-  if (!write_links(context, tenant, channel, {incident}, crdt::kLowestRank) ||
-      !write_address(context, incident, {tenant.installation(), channel})) {
+  if (!write_links(context, tenant, channel, {incident.numbered(1)}, crdt::kLowestRank))
     return false;
+  for (const ChannelId& id : series_of(context, incident)) {
+    if (!write_address(context, id, {tenant.installation(), channel})) return false;
   }
   claim_channel(context, tenant, channel);
   return true;

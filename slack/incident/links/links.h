@@ -1,4 +1,4 @@
-// Finds the incident of a Slack channel. This is the only place that does.
+// Finds the first incident of a Slack channel. series.h leads from there to the later ones.
 //
 // By default, a channel's incident is named after the channel and the installation. Links cover the
 // other cases: Enterprise Grid, changed channel ids, and incidents that get their channel later.
@@ -11,6 +11,7 @@
 // incidents are linked, the one with the oldest link is used, and the others are merged into it.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -27,16 +28,20 @@ inline constexpr std::string_view kLinkKeyPrefix = "link/";
 [[nodiscard]] std::vector<ChannelId> linked_incidents(const crdt::Document& links,
                                                       std::set<std::string> scopes);
 
-// Returns the channel's incident, whose document may be empty. Writes nothing, and leaves document
-// pointers valid.
+// Returns the channel's first incident, whose document may be empty. Writes nothing, and leaves
+// document pointers valid.
 [[nodiscard]] ChannelId find_incident(FeatureContext& context, const Tenant& tenant,
                                       const std::string& channel);
+
+// Takes an incident's id, or "<installation>/<channel>" for the first incident of that channel.
+[[nodiscard]] std::optional<ChannelId> incident_named(FeatureContext& context,
+                                                      std::string_view name);
 
 // Stores the links that find_incident() has inferred, merges the other incidents of the channel,
 // and points the incident at an installation that can reach the channel. Repeating it is harmless.
 void claim_channel(FeatureContext& context, const Tenant& tenant, const std::string& channel);
 
-// Makes `channel` the channel of `incident`. Returns false if that could not be stored.
+// Moves `incident` and its series to `channel`. Returns false if that could not be stored.
 bool move_incident(FeatureContext& context, const ChannelId& incident, const Tenant& tenant,
                    const std::string& channel);
 

@@ -20,7 +20,7 @@ struct EventInfo {
 };
 
 // Indexed by EventType.
-constexpr std::array<EventInfo, 42> kEventInfo{{
+constexpr std::array<EventInfo, 47> kEventInfo{{
     {"task.added"},
     {"task.edited", FieldKind::kText},
     {"task.status_changed", FieldKind::kStatus},
@@ -34,6 +34,7 @@ constexpr std::array<EventInfo, 42> kEventInfo{{
     {"followup.created"},
     {"note.added"},
     {"note.removed"},
+    {"note.edited"},
     {"incident.declared", FieldKind::kDeclared},
     {"incident.withdrawn", FieldKind::kDeclared},
     {"incident.renamed", FieldKind::kTitle},
@@ -48,6 +49,10 @@ constexpr std::array<EventInfo, 42> kEventInfo{{
     {"playbook.applied", FieldKind::kPlaybook},
     {"playbook.withdrawn", FieldKind::kPlaybook},
     {"reminders.snoozed", FieldKind::kSnooze},
+    {"incident.start_corrected", FieldKind::kStarted},
+    {"incident.detection_corrected", FieldKind::kDetected},
+    {"incident.resolution_corrected", FieldKind::kResolvedAt},
+    {"incident.marked", FieldKind::kMark},
     {"message.pinned", FieldKind::kPinned},
     {"message.unpinned", FieldKind::kPinned},
     {"message.edited"},
@@ -84,6 +89,7 @@ std::optional<Event> decode_event(std::string_view bytes) {
   Event event{*type};
   for (std::string* text : texts_of(event)) *text = in.short_run();
   if (in.left() > 0) event.page = in.short_run();
+  if (in.left() > 0) event.at = in.short_run();
   return event;
 }
 
@@ -125,7 +131,8 @@ crdt::Record activity_record(std::string_view document_key, const Activity& acti
     crdt::ByteWriter one;
     one.reserve(128).short_run(name_of(event.type));
     for (const std::string* text : texts_of(event)) one.short_run(*text);
-    if (!event.page.empty()) one.short_run(event.page);
+    if (!event.page.empty() || !event.at.empty()) one.short_run(event.page);
+    if (!event.at.empty()) one.short_run(event.at);
     out.short_run(one.take());
   }
   crdt::Bytes value = out.take();

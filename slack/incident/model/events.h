@@ -30,6 +30,7 @@ enum class EventType {
   kFollowUpCreated,
   kNoteAdded,
   kNoteRemoved,
+  kNoteEdited,
   kDeclared,
   kWithdrawn,
   kRenamed,
@@ -44,6 +45,10 @@ enum class EventType {
   kPlaybookApplied,
   kPlaybookWithdrawn,
   kSnoozed,
+  kStartCorrected,
+  kDetectionCorrected,
+  kResolutionCorrected,
+  kMarked,
   kMessagePinned,
   kMessageUnpinned,
   kMessageEdited,
@@ -76,6 +81,8 @@ struct Event {
   std::string after{};
   std::string displaced{};  // Another user who had set `before` within the last minute.
   std::string page{};       // The page's id, if the event concerns one.
+  // In RFC 3339 form: the past time of a note, or that of the resolution that a reopening ends.
+  std::string at{};
 
   // The field that the event changed, if any.
   [[nodiscard]] std::optional<FieldId> field() const;

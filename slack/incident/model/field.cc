@@ -16,9 +16,10 @@ namespace slack::incident {
 namespace {
 
 // Indexed by FieldKind. A name that ends in a slash is followed by the subject.
-constexpr std::array<std::string_view, 15> kFieldNames{
-    "text", "status", "who/",  "removed", "top",       "declared", "title", "severity",
-    "lead", "role/",  "phase", "update",  "playbook/", "snooze",   "pinned"};
+constexpr std::array<std::string_view, 19> kFieldNames{
+    "text",     "status",  "who/",     "removed",   "top",    "declared",  "title",
+    "severity", "lead",    "role/",    "phase",     "update", "playbook/", "snooze",
+    "pinned",   "started", "detected", "resolved/", "mark"};
 
 // Whether `leaf` is from a second handling of its request whose first value has been replaced.
 bool is_echo(const crdt::Document& document, crdt::Document::Siblings siblings,

@@ -32,12 +32,17 @@ enum class FieldKind {
   kPlaybook,  // i/playbook/<name>: a flag.
   kSnooze,    // i/snooze: Unix seconds until which reminders pause.
   kPinned,    // m/<ts>/pinned: a flag.
+  // Corrections. A time is in RFC 3339 form, or empty for the default.
+  kStarted,     // i/started
+  kDetected,    // i/detected
+  kResolvedAt,  // i/resolved/<request>: the time of the resolution that this request made.
+  kMark,        // i/mark: see Mark in incident.h.
 };
 
 struct FieldId {
   FieldKind kind = FieldKind::kText;
   std::string task{};     // The id of the task, for a task's field.
-  std::string subject{};  // The user, role, playbook or message, where the path has one.
+  std::string subject{};  // The user, role, playbook, message or request in the path.
 
   [[nodiscard]] std::string path() const;
   [[nodiscard]] static std::optional<FieldId> from_path(std::string_view path);

@@ -5,6 +5,7 @@
 #include "crdt/base/number_in.h"
 #include "crdt/document/path.h"
 #include "slack/incident/grammar/command.h"
+#include "slack/text/calendar.h"
 
 namespace slack::incident {
 namespace {
@@ -23,7 +24,38 @@ void read_declaration(const crdt::Document& document, Incident& incident) {
   incident.declared_by = first->stamp.author;
 }
 
+void read_times(const crdt::Document& document, Incident& incident) {
+  const auto read = [&](const FieldId& id) {
+    return parse_rfc3339(read_field(document, id.path()).value());
+  };
+  incident.detected_at = read({FieldKind::kDetected});
+  incident.started_at =
+      read({FieldKind::kStarted})
+          .value_or(
+              std::min(incident.declared_at, incident.detected_at.value_or(incident.declared_at)));
+  if (!incident.resolved()) return;
+  incident.resolved_at = incident.phase.time();
+  incident.resolved_in = incident.phase.shown->stamp.request;
+  // Both sides of a partition can resolve. A correction of either resolution counts.
+  for (const crdt::Leaf& leaf : document.at(incident.phase.shown->path)) {
+    const auto corrected = read(resolution_field(leaf.stamp.request));
+    if (!corrected) continue;
+    incident.resolved_at = *corrected;
+    incident.resolved_in = leaf.stamp.request;
+    return;
+  }
+}
+
 }  // namespace
+
+Mark Mark::from_value(std::string_view value) {
+  const std::size_t space = value.find(' ');
+  return {value.substr(0, space), space == value.npos ? "" : value.substr(space + 1)};
+}
+
+std::string Mark::value() const {
+  return std::string(kind).append(original.empty() ? "" : " ").append(original);
+}
 
 std::string_view Incident::phase_name() const {
   return phase.value().empty() ? kInvestigating : phase.value();
@@ -34,7 +66,7 @@ bool Incident::resolved() const { return declared && phase.value() == kResolved;
 Incident read_incident(const crdt::Document& document, const ChannelId& id) {
   Incident incident;
   incident.channel = ChannelId::from_name(read_field(document, kAddressPath).value());
-  if (!incident.channel && !id.is_placeholder()) incident.channel = id;
+  if (!incident.channel && !id.is_placeholder()) incident.channel = id.numbered(1);
   incident.direct = id.channel.starts_with('D') || document.winner(kDirectPath) != nullptr;
   incident.archived = document.winner(kArchivedPath) != nullptr;
   incident.deleted = document.winner(kDeletedPath) != nullptr;
@@ -47,6 +79,8 @@ Incident read_incident(const crdt::Document& document, const ChannelId& id) {
   incident.lead = read(FieldKind::kLead);
   incident.phase = read(FieldKind::kPhase);
   incident.update = read(FieldKind::kUpdate);
+  incident.mark = Mark::from_value(read(FieldKind::kMark).value());
+  read_times(document, incident);
   const auto until = crdt::number_in<std::uint32_t>(read(FieldKind::kSnooze).value());
   incident.snoozed_until = crdt::WallTime(std::chrono::seconds(until.value_or(0)));
   crdt::for_each_below(document, "i/role", [&](const auto& path, auto leaves, auto role) {

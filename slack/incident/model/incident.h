@@ -24,6 +24,7 @@
 #include <utility>
 #include <vector>
 
+#include "crdt/base/request_id.h"
 #include "slack/incident/model/field.h"
 #include "slack/incident/vocabulary/channel_key.h"
 
@@ -61,6 +62,20 @@ struct Origin {
   static auto fields(auto& self) { return std::tie(self.channel, self.thread, self.gets_link); }
 };
 
+// The values of FieldKind::kMark. An incident that has one is left out of statistics.
+inline constexpr std::string_view kDrill = "drill";
+inline constexpr std::string_view kFalseAlarm = "false_alarm";
+inline constexpr std::string_view kDuplicate = "duplicate";
+
+// Stored as the kind and, for a duplicate, a space and the name of the other incident.
+struct Mark {
+  std::string_view kind;  // Empty for a real incident.
+  std::string_view original{};
+
+  [[nodiscard]] static Mark from_value(std::string_view value);
+  [[nodiscard]] std::string value() const;
+};
+
 // Valid until the document changes.
 struct Incident {
   std::optional<ChannelId> channel;  // Absent until the channel is created.
@@ -79,6 +94,13 @@ struct Incident {
   Field update;
   std::vector<std::pair<std::string_view, std::string_view>> roles;  // Name and user.
   crdt::WallTime snoozed_until;
+  Mark mark;
+
+  // These follow corrections. `declared_at` and the times of fields never change.
+  crdt::WallTime started_at;  // By default, the detection or the declaration.
+  std::optional<crdt::WallTime> detected_at;
+  crdt::WallTime resolved_at;   // This and the next are set only if resolved().
+  crdt::RequestId resolved_in;  // The request that made the resolution.
 
   [[nodiscard]] std::string_view phase_name() const;
   [[nodiscard]] bool resolved() const;
@@ -87,6 +109,10 @@ struct Incident {
 
 // `id` is the document's name.
 [[nodiscard]] Incident read_incident(const crdt::Document& document, const ChannelId& id);
+
+[[nodiscard]] inline FieldId resolution_field(const crdt::RequestId& resolved_in) {
+  return {FieldKind::kResolvedAt, {}, to_string(resolved_in)};
+}
 
 [[nodiscard]] inline std::string left_path(std::string_view user) {
   return "c/left/" + std::string(user);

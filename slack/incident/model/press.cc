@@ -33,6 +33,7 @@ std::string encode(const Press& press) {
     if (set->shown) json.field("shown", encode(*set->shown));
   }
   if (!press.channel.empty()) json.field("in", press.channel);
+  if (press.number > 0) json.key("n").number(press.number);
   json.end_object();
   return out;
 }
@@ -42,6 +43,8 @@ std::optional<Press> decode_press(std::string_view value) {
   if (!json || !json->is_object()) return std::nullopt;
   Press press{Dismiss{}, string_at(*json, "in")};
   if (!press.channel.empty() && !is_slack_id(press.channel)) return std::nullopt;
+  press.number = static_cast<std::uint32_t>(
+      std::clamp<std::int64_t>(number_at(*json, "n").value_or(0), 0, UINT32_MAX));
   if (json->contains("run")) {
     press.action = RunText{string_at(*json, "run"), request_from_hex(string_at(*json, "id"))};
   } else if (json->contains("undo")) {

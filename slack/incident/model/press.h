@@ -1,6 +1,7 @@
 // What a button in a reply, a notice or App Home does. It is stored in the button's value as JSON.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -44,7 +45,8 @@ struct SetField {
 
 struct Press {
   std::variant<Dismiss, RunText, UndoRequest, SetField> action;
-  std::string channel{};  // The incident's channel, if the button is shown elsewhere.
+  std::string channel{};     // The incident's channel, if the button is shown elsewhere.
+  std::uint32_t number = 0;  // ChannelId::number() of the incident. Zero also means the first.
 
   bool operator==(const Press&) const = default;
 };

@@ -46,8 +46,11 @@ std::string incident_section(const crdt::Document& document, const Incident& inc
   return one_section(lines);
 }
 
-// Release 0.1.0 understands these buttons, except for Edit.
-void write_task_buttons(JsonWriter& json, const crdt::Document& document, const Task& task) {
+// Release 0.1.0 understands these buttons, except for Edit. `number` is as in Press.
+void write_task_buttons(JsonWriter& json, const crdt::Document& document, const Task& task,
+                        std::uint32_t number) {
+  const std::string target =
+      std::string(task.id) + (number == 0 ? "" : kNumberMark + std::to_string(number));
   json.begin_object()
       .field("type", "actions")
       .field("block_id", encode(seen_in(document, task.id)));
@@ -55,16 +58,16 @@ void write_task_buttons(JsonWriter& json, const crdt::Document& document, const 
   for (const std::string verb : {"take", "done", "edit"}) {
     json.begin_object().field("type", "button").key("text").begin_object();
     json.field("type", "plain_text").field("text", capitalized(verb)).end_object();
-    json.field("action_id", verb + ' ' + std::string(task.id));
+    json.field("action_id", verb + ' ' + target);
     json.field("value", verb + ' ' + task.label()).end_object();
   }
   json.end_array().end_object();
 }
 
-Block board_buttons(const Incident& incident, bool has_more) {
+Block board_buttons(const Incident& incident, bool has_more, std::uint32_t number) {
   Block row{BlockKind::kActions};
   const auto add = [&](const char* label, const char* command) {
-    row.buttons.push_back({label, encode(Press{RunText{command}})});
+    row.buttons.push_back({label, encode(Press{RunText{command}, {}, number})});
   };
   if (has_more) add("Show all open tasks", "list");
   add("Add a task", "add");
@@ -84,6 +87,7 @@ DrawnBoard draw_board(const crdt::Document& document, const ChannelId& id, const
                       const Outlook& outlook) {
   const Incident incident = read_incident(document, id);
   const TaskList list = read_tasks(document);
+  const std::uint32_t number = id.number() > 1 ? id.number() : 0;
   DrawnBoard board;
   board.text.fallback = counts_headline(count_tasks(list, settings.statuses), incident.resolved());
   JsonWriter json(board.text.blocks);
@@ -106,14 +110,14 @@ DrawnBoard draw_board(const crdt::Document& document, const ChannelId& id, const
       chars += utf8_length(text) + kTaskButtonsChars;
       if (chars <= kMessageCharsMax) {
         write_block(json, {BlockKind::kSection, std::move(text)});
-        write_task_buttons(json, document, task);
+        write_task_buttons(json, document, task, number);
         ++written;
         continue;
       }
     }
     ++hidden;
   }
-  write_block(json, board_buttons(incident, hidden > 0));
+  write_block(json, board_buttons(incident, hidden > 0, number));
   const std::string foot = hidden == 0 ? "" : "… and " + std::to_string(hidden) + " more\n";
   const bool marked = outlook.split() && !crdt::planted(crdt::Bug::kSplitMarkStays);
   board.hash = crdt::hash64(board.text.blocks + foot + (marked ? "split" : ""));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "slack/incident/model/incident.h"
 #include "slack/incident/view/narrate.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
@@ -51,6 +52,7 @@ std::vector<Offer> offers_for(const Remark& remark, const Draft& draft) {
   };
   if (remark.kind == Remark::Kind::kReplaced) return {{"Put back", set(remark.theirs)}};
   if (remark.kind != Remark::Kind::kKeptNewer && remark.kind != Remark::Kind::kStale) return {};
+  if (remark.field.kind >= FieldKind::kStarted) return {};  // See apply_field().
   return {{"Use mine", set(remark.yours)}, {"Keep", {Dismiss{}}}};
 }
 
@@ -77,7 +79,8 @@ void write_deeds(MessageBuilder& out, Draft& draft) {
     std::erase_if(rest.events, [&](const Event& other) { return other.task == event.task; });
   }
   if (!added.empty()) out.line("Added " + listed(added));
-  for (const std::string& deed : Narrator{draft.settings()}.deeds(rest)) {
+  const Narrator narrator{.settings = draft.settings(), .local_times = true};
+  for (const std::string& deed : narrator.deeds(rest)) {
     out.line((draft.undoing() ? "Reverted. You " : "You ") + deed + '.');
   }
   if (!added.empty()) return;
@@ -96,6 +99,25 @@ void write_shown_tasks(MessageBuilder& out, Draft& draft) {
     }
     for (std::string& line : conflict_lines(task, draft.settings())) out.line(std::move(line));
   }
+}
+
+// The sender may have meant a new incident. Corrections and finished follow-ups are deliberate.
+void warn_if_resolved(MessageBuilder& out, const Draft& draft) {
+  if (!draft.changed() || draft.value({FieldKind::kPhase}) != kResolved) return;
+  const Incident before = read_incident(draft.document(), draft.situation().id);
+  if (!before.resolved()) return;
+  const std::vector<Event>& events = draft.activity().events;
+  const bool adds = std::ranges::count(events, EventType::kTaskAdded, &Event::type) > 0;
+  const std::string_view title = before.title.value();
+  out.last_line("The incident " + (title.empty() ? "" : in_quotes(title) + ' ') + "is resolved" +
+                (adds ? ", so new tasks are follow-ups." : "."));
+  const bool deliberate =
+      draft.undoing() || std::ranges::all_of(events, [](const Event& event) {
+        return event.type == EventType::kTaskFinished || event.type >= EventType::kStartCorrected;
+      });
+  if (deliberate) return;
+  out.buttons({offer_command("Reopen it", "reopen"),
+               offer_command("Declare the next incident", "declare")});
 }
 
 }  // namespace
@@ -153,6 +175,7 @@ void write_result(MessageBuilder& out, Draft& draft) {
     out.buttons(
         {{draft.undoing() ? "Undo this" : "Undo", {UndoRequest{activity.request, activity.time}}}});
   }
+  warn_if_resolved(out, draft);
   write_remarks(out, draft);
 }
 

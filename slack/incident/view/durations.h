@@ -15,10 +15,10 @@ namespace slack::incident {
 
 using Duration = crdt::WallClock::duration;
 
-// From the declaration to the resolution, or to `now` while the incident is open.
+// From the start to the resolution, or to `now` while the incident is open.
 [[nodiscard]] inline Duration incident_duration(const Incident& incident, crdt::WallTime now) {
-  const crdt::WallTime end = incident.resolved() ? incident.phase.time() : now;
-  return std::max(end - incident.declared_at, Duration::zero());
+  const crdt::WallTime end = incident.resolved() ? incident.resolved_at : now;
+  return std::max(end - incident.started_at, Duration::zero());
 }
 
 // The time spent in each phase other than "resolved". REQUIRES a declared incident.
@@ -29,9 +29,11 @@ using Duration = crdt::WallClock::duration;
   const auto add = [&](const std::optional<Stint>& stint) {
     if (stint) durations[stint->phase] += stint->end - stint->begin;
   };
-  PhaseClock clock(incident.declared_at, incident.declared_at + incident_duration(incident, now));
+  PhaseClock clock(incident.started_at, incident.started_at + incident_duration(incident, now));
   for (const Activity& activity : history) {
-    for (const Event& event : activity.events) add(clock.advance(activity.time, event));
+    for (const Event& event : activity.events) {
+      add(clock.advance(corrected_time(incident, activity, event), event));
+    }
   }
   add(clock.finish());
   return durations;

@@ -28,6 +28,7 @@ void write_event_fields(JsonWriter& json, const Activity& activity, const Event&
   write_text_or_null(json, "old", event.before);
   write_text_or_null(json, "new", event.after);
   if (!event.page.empty()) json.field("page", event.page);
+  if (!event.at.empty()) json.field("at", event.at);
   if (activity.undoes != crdt::RequestId{}) json.field("undoes", to_string(activity.undoes));
   if (activity.command) json.field("command", *activity.command);
 }

@@ -39,7 +39,8 @@ std::string encode_form_state(const FormState& state) {
                     {"task", state.task},
                     {"shown", shown},
                     {"people", state.people},
-                    {"home", state.from_home}});
+                    {"home", state.from_home},
+                    {"number", state.number}});
 }
 
 class InputList {
@@ -154,6 +155,8 @@ std::optional<FormState> decode_form_state(std::string_view metadata) {
       {},
       string_at(*json, "people"),
       true_at(*json, "home")};
+  state.number = static_cast<std::uint32_t>(
+      std::clamp<std::int64_t>(number_at(*json, "number").value_or(1), 1, UINT32_MAX));
   const Tenant& tenant = state.tenant;
   if (!is_slack_id(tenant.installation()) ||
       (state.channel.empty() ? state.kind != FormKind::kDeclare : !is_slack_id(state.channel))) {

@@ -52,8 +52,8 @@ void write_own_tasks(MessageBuilder& out, const std::string& user,
       }
       const FieldId status{FieldKind::kStatus, std::string(task.id)};
       const SetField done{status, std::string(kDone), version_of(entry.document, status.path())};
-      out.buttons(
-          {{"Done", {done, channel}}, {"Edit", {RunText{"edit " + task.label()}, channel}}});
+      out.buttons({{"Done", {done, channel, entry.id.number()}},
+                   {"Edit", {RunText{"edit " + task.label()}, channel, entry.id.number()}}});
     }
   }
   if (count == 0) out.last_line("*You have no open tasks*");

@@ -69,4 +69,23 @@ Message MessageBuilder::finish() {
   return std::move(message_);
 }
 
+void bind_buttons(Message& message, const ChannelId& incident, const std::string& channel) {
+  const std::uint32_t number = incident.number();
+  if (number == 1 && channel.empty()) return;
+  for (Block& block : message.blocks) {
+    for (Button& button : block.buttons) {
+      auto press = decode_press(button.value);
+      if (!press) continue;
+      if (!channel.empty()) press->channel = channel;
+      if (number > 1 && press->number == 0) press->number = number;
+      button.value = encode(*press);
+    }
+    std::erase_if(block.buttons,
+                  [](const Button& one) { return utf8_length(one.value) > kButtonValueCharsMax; });
+  }
+  std::erase_if(message.blocks, [](const Block& block) {
+    return block.kind == BlockKind::kActions && block.buttons.empty();
+  });
+}
+
 }  // namespace slack::incident

@@ -33,4 +33,8 @@ class MessageBuilder {
   std::size_t total_chars_ = 0;
 };
 
+// Makes the buttons act on this incident even after another has followed it in its channel. A
+// message that is shown outside that channel also needs `channel`.
+void bind_buttons(Message& message, const ChannelId& incident, const std::string& channel = {});
+
 }  // namespace slack::incident

@@ -4,15 +4,12 @@
 #include <map>
 
 #include "slack/incident/model/messages.h"
+#include "slack/incident/model/notes.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/outbound/mrkdwn.h"
 
 namespace slack::incident {
 namespace {
-
-bool is_about_note(const Event& event) {
-  return event.type == EventType::kNoteAdded || event.type == EventType::kNoteRemoved;
-}
 
 // Messages appear by themselves, and the rest is of no interest after the fact.
 bool is_bookkeeping(const Event& event) {
@@ -41,6 +38,31 @@ std::vector<Moment> message_moments(const TimelineSource& source, std::size_t ch
   return moments;
 }
 
+Moment note_moment(const RecordedNote& note, const Narrator& narrator) {
+  Event event = note.added;
+  event.at.clear();
+  std::string text = mention(note.author) + ' ' + narrator.deeds({.events = {event}}).front();
+  if (!note.added.at.empty()) text += " (added later)";
+  if (!note.editor.empty()) text += " (edited by " + mention(note.editor) + ')';
+  return {note.time, std::move(text), event.type, note.author, event.subject, event.after};
+}
+
+void add_deeds(std::vector<Moment>& moments, Activity activity, const Narrator& narrator,
+               std::string_view task) {
+  std::erase_if(activity.events, [&](const Event& event) {
+    return is_about_note(event) || (task.empty() ? is_bookkeeping(event) : event.task != task);
+  });
+  if (activity.events.empty()) return;
+  if (!task.empty() && activity.events.front().type == EventType::kTaskAdded) {
+    activity.events.front().subject.clear();  // Shows it although a playbook added it.
+  }
+  const std::string_view undo = activity.undoes == crdt::RequestId{} ? "" : " (undo)";
+  for (const std::string& deed : narrator.deeds(activity)) {
+    moments.push_back({activity.time, mention(activity.actor).append(" ").append(deed).append(undo),
+                       activity.events.front().type, activity.actor});
+  }
+}
+
 }  // namespace
 
 std::string permalink(const TimelineSource& source, std::string_view ts,
@@ -60,51 +82,34 @@ std::string permalink(std::string_view workspace_url, const std::string& channel
   return url + "?thread_ts=" + std::string(thread_ts) + "&cid=" + channel;
 }
 
-History without_removed_notes(History history) {
-  std::map<std::string, bool> present;  // By note id.
-  for (const Activity& activity : history) {
-    for (const Event& event : activity.events) {
-      if (is_about_note(event)) present[event.subject] = event.type == EventType::kNoteAdded;
-    }
-  }
-  // A note that was restored keeps its first place.
-  for (Activity& activity : history) {
-    std::vector<Event> kept;
-    for (Event& event : activity.events) {
-      if (is_about_note(event) && !std::exchange(present[event.subject], false)) continue;
-      kept.push_back(std::move(event));
-    }
-    activity.events = std::move(kept);
-  }
-  return history;
-}
-
 std::vector<Moment> moments_of(const TimelineSource& source, const Narrator& narrator,
                                std::string_view task) {
-  std::vector<Moment> messages;
-  if (task.empty()) messages = message_moments(source, narrator.note_chars_max);
-  auto message = messages.begin();
-  std::vector<Moment> moments;
-  for (Activity& activity : without_removed_notes(source.history)) {
-    std::erase_if(activity.events, [&](const Event& event) {
-      return task.empty() ? is_bookkeeping(event) : event.task != task;
-    });
-    if (activity.events.empty()) continue;
-    if (!task.empty() && activity.events.front().type == EventType::kTaskAdded) {
-      activity.events.front().subject.clear();  // Shows it although a playbook added it.
-    }
-    for (; message != messages.end() && unix_seconds(message->time) < unix_seconds(activity.time);
-         ++message) {
-      moments.push_back(std::move(*message));
-    }
-    const std::string_view undo = activity.undoes == crdt::RequestId{} ? "" : " (undo)";
-    for (const std::string& deed : narrator.deeds(activity)) {
-      moments.push_back({activity.time,
-                         mention(activity.actor).append(" ").append(deed).append(undo),
-                         activity.events.front().type, activity.actor});
+  std::vector<Moment> dated;
+  if (task.empty()) dated = message_moments(source, narrator.note_chars_max);
+  std::map<std::string, Moment> notes;  // By id: those that stay at their place in the history.
+  for (const RecordedNote& note : read_notes(source.history)) {
+    if (note.removed || (!task.empty() && note.added.task != task)) continue;
+    if (note.added.at.empty()) {
+      notes.emplace(note.added.subject, note_moment(note, narrator));
+    } else {
+      dated.push_back(note_moment(note, narrator));
     }
   }
-  std::move(message, messages.end(), std::back_inserter(moments));
+  std::ranges::stable_sort(dated, {}, &Moment::time);
+  auto next = dated.begin();
+  std::vector<Moment> moments;
+  for (const Activity& activity : source.history) {
+    for (; next != dated.end() && unix_seconds(next->time) < unix_seconds(activity.time); ++next) {
+      moments.push_back(std::move(*next));
+    }
+    add_deeds(moments, activity, narrator, task);
+    for (const Event& event : activity.events) {
+      auto note =
+          is_about_note(event) ? notes.extract(event.subject) : decltype(notes)::node_type();
+      if (note) moments.push_back(std::move(note.mapped()));
+    }
+  }
+  std::move(next, dated.end(), std::back_inserter(moments));
   return moments;
 }
 

@@ -1,5 +1,5 @@
-// The timeline as users read it: activities in causal order, with pinned messages placed at the
-// time they were written. Notes that were removed and messages that were deleted are left out.
+// The timeline as users read it: activities in causal order, with pinned messages and notes
+// about the past placed at their own times. Removed notes and deleted messages are left out.
 #pragma once
 
 #include <string>
@@ -20,6 +20,8 @@ struct Moment {
   std::string text;                            // A sentence in markup.
   EventType type = EventType::kMessagePinned;  // Of its activity's first event.
   std::string actor{};
+  std::string note_id{};
+  std::string note_text{};  // Markup.
 };
 
 struct TimelineSource {
@@ -32,9 +34,6 @@ struct TimelineSource {
 // With `task`, returns only what concerns the task with that id.
 [[nodiscard]] std::vector<Moment> moments_of(const TimelineSource& source, const Narrator& narrator,
                                              std::string_view task = {});
-
-// Returns the history without notes that were later removed.
-[[nodiscard]] History without_removed_notes(History history);
 
 [[nodiscard]] std::string permalink(std::string_view workspace_url, const std::string& channel,
                                     std::string_view ts, std::string_view thread_ts);

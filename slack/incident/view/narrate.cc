@@ -7,6 +7,7 @@
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/vocabulary/alert_source.h"
 #include "slack/outbound/markup.h"
+#include "slack/text/calendar.h"
 
 namespace slack::incident {
 namespace {
@@ -184,6 +185,20 @@ class DeedWriter {
     }
   }
 
+  std::string time_phrase(const std::string& value) const {
+    const auto time = parse_rfc3339(value);
+    return time && narrator_.local_times ? local_time(*time)
+                                         : this->value(FieldKind::kStarted, value);
+  }
+
+  std::string correction_phrase(const Event& event, const std::string& name) const {
+    if (event.after.empty()) return "reset the time of the " + name;
+    const bool is_new = event.before.empty() || find(EventType::kResolved) != nullptr;
+    return (is_new ? "set the time of the " + name + " to "
+                   : "moved the " + name + " from " + time_phrase(event.before) + " to ") +
+           time_phrase(event.after);
+  }
+
   std::string other_phrase(const Event& event) {
     using enum EventType;
     const auto text = [&] { return "“" + passage(event.after, narrator_.note_chars_max) + "”"; };
@@ -191,9 +206,19 @@ class DeedWriter {
     switch (event.type) {
       case kNoteAdded:
         return (event.task.empty() ? "noted " : "noted on " + task_name(event, false) + ": ") +
-               text();
+               text() + (event.at.empty() ? "" : " for " + time_phrase(event.at));
       case kNoteRemoved:
-        return "removed a note";
+        return "removed the note " + in_quotes(event.before);
+      case kNoteEdited:
+        return "changed the note " + in_quotes(event.before, 60) + " to " + text();
+      case kStartCorrected:
+        return correction_phrase(event, "start");
+      case kDetectionCorrected:
+        return correction_phrase(event, "detection");
+      case kResolutionCorrected:
+        return correction_phrase(event, "resolution");
+      case kMarked:
+        return "marked the incident as " + mark_phrase(event.after);
       case kUpdatePosted:
         return "posted an update: " + text();
       case kUpdateWithdrawn:

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "slack/inbound/slash_command.h"
+#include "slack/incident/model/incident.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/ascii.h"
@@ -97,13 +98,23 @@ std::string local_time(crdt::WallTime time, std::string_view format) {
          (format.starts_with("{date") ? utc : utc.substr(utc.find(' ') + 1)) + " UTC>";
 }
 
+std::string mark_phrase(std::string_view value) {
+  const Mark mark = Mark::from_value(value);
+  if (mark.kind == kDuplicate) return "a duplicate of " + escaped(mark.original, kWordCharsMax);
+  if (mark.kind == kFalseAlarm) return "a false alarm";
+  return mark.kind.empty() ? "real" : "a drill";
+}
+
 std::string value_phrase(const FieldId& id, std::string_view value, const Settings& settings) {
   using enum FieldKind;
   if (id.kind == kStatus) return '!' + escaped(value, kWordCharsMax);
   if (id.kind == kAssignee)
     return mention(id.subject) + (value == kOn ? " assigned" : " unassigned");
   if (id.kind == kLead || id.kind == kRole) return value.empty() ? "nobody" : mention(value);
+  if (id.kind == kMark) return mark_phrase(value);
   if (value.empty()) return "none";
+  if (id.kind >= kStarted)
+    return utc_text(parse_rfc3339(value).value_or(crdt::WallTime())) + " UTC";
   if (id.kind == kSeverity) return escaped(settings.severity_label(value), kWordCharsMax);
   if (id.kind == kPhase) return escaped(value, kWordCharsMax);
   if (id.kind == kText || id.kind == kTitle || id.kind == kUpdate) {
@@ -124,6 +135,9 @@ std::string field_phrase(const FieldId& id, std::string_view label) {
   if (id.kind == kPhase) return "The phase";
   if (id.kind == kUpdate) return "The status update";
   if (id.kind == kSnooze) return "The snooze";
+  if (id.kind == kStarted) return "The start";
+  if (id.kind == kDetected) return "The time of detection";
+  if (id.kind == kResolvedAt) return "The time of resolution";
   return "The incident";
 }
 

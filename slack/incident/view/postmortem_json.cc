@@ -1,6 +1,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/incident/model/messages.h"
+#include "slack/incident/model/notes.h"
 #include "slack/incident/view/durations.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/postmortem.h"
@@ -63,7 +64,11 @@ class JsonExporter {
             {"roles", roles},
             {"declared_at", time(incident_.declared_at)},
             {"declared_by", person(incident_.declared_by)},
-            {"resolved_at", incident_.resolved() ? time(incident_.phase.time()) : Json()},
+            {"resolved_at", incident_.resolved() ? time(incident_.resolved_at) : Json()},
+            {"started_at", time(incident_.started_at)},
+            {"detected_at", incident_.detected_at ? time(*incident_.detected_at) : Json()},
+            {"mark", or_null(incident_.mark.kind)},
+            {"duplicate_of", or_null(incident_.mark.original)},
             {"duration_seconds", seconds(incident_duration(incident_, source_.now))},
             {"phase_seconds", phases},
             {"latest_update", text(incident_.update.value())}};
@@ -112,6 +117,7 @@ class JsonExporter {
                     {"actor", person(activity.actor)}, {"request", to_string(activity.request)},
                     {"task", or_null(event.task)},     {"subject", or_null(event.subject)},
                     {"old", text(event.before)},       {"new", text(event.after)}};
+        if (!event.at.empty()) one["at"] = event.at;
         if (activity.undoes != crdt::RequestId{}) one["undoes"] = to_string(activity.undoes);
         if (activity.command) one["command"] = text(to_markup(*activity.command));
         out.push_back(std::move(one));

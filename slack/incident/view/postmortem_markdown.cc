@@ -67,10 +67,14 @@ class MarkdownWriter {
     for (const auto& [role, user] : incident_.roles) {
       fact(text(capitalized(escape(role))), text(mention(user)));
     }
+    if (!incident_.mark.kind.empty()) fact("Marked as", text(mark_phrase(incident_.mark.value())));
+    if (incident_.started_at != incident_.declared_at)
+      fact("Started", utc_text(incident_.started_at) + " UTC");
+    if (incident_.detected_at) fact("Detected", utc_text(*incident_.detected_at) + " UTC");
     fact("Declared",
          utc_text(incident_.declared_at) + " UTC by " + text(mention(incident_.declared_by)));
     if (incident_.resolved()) {
-      fact("Resolved", utc_text(incident_.phase.time()) + " UTC by " +
+      fact("Resolved", utc_text(incident_.resolved_at) + " UTC by " +
                            text(mention(incident_.phase.shown->stamp.author)));
     }
     const auto durations = phase_durations(incident_, source_.timeline.history, source_.now);
@@ -92,7 +96,7 @@ class MarkdownWriter {
     if (moments.empty()) return;
     table("Timeline", {"Time (UTC)", "Elapsed", "Event"});
     const std::int64_t start =
-        unix_seconds(incident_.declared ? incident_.declared_at : moments.front().time);
+        unix_seconds(incident_.declared ? incident_.started_at : moments.front().time);
     for (const Moment& moment : moments) {
       const std::chrono::seconds elapsed(unix_seconds(moment.time) - start);
       row({utc_text(moment.time),

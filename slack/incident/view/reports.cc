@@ -4,6 +4,7 @@
 #include <span>
 
 #include "slack/incident/change/task_commands.h"
+#include "slack/incident/model/notes.h"
 #include "slack/incident/model/pages.h"
 #include "slack/incident/view/moments.h"
 #include "slack/incident/view/phrases.h"
@@ -109,15 +110,11 @@ std::string first_task_hint(std::string_view command_name) {
 }
 
 std::vector<std::string> timeline_lines(Draft& draft, std::string_view task) {
-  const auto history = draft.situation().history({});
-  if (!history) {
-    draft.refuse(
-        {"This peer is repairing its copy of the timeline. Please try again in a moment."});
-    return {};
-  }
+  const auto history = draft.history_since({});
+  if (!history) return {};
   const Incident incident = read_incident(draft.document(), draft.situation().id);
   const TaskList tasks = read_tasks(draft.document());
-  Narrator narrator{draft.settings()};
+  Narrator narrator{.settings = draft.settings(), .local_times = true};
   if (task.empty()) narrator.task = task_lookup(tasks);
   std::vector<std::string> lines;
   for (const Moment& moment : moments_of({draft.document(), incident, *history}, narrator, task)) {
@@ -167,8 +164,12 @@ void write_overview(MessageBuilder& out, Draft& draft, std::string_view command_
     offers.insert(offers.begin(), offer_command("Acknowledge the page", "ack"));
   }
   if (incident.declared) offers.push_back(offer_command("Update the incident", "update"));
+  if (incident.resolved()) offers.push_back(offer_command("Declare the next incident", "declare"));
   if (!incident.declared && !incident.direct) {
     offers.push_back(offer_command("Declare an incident", "declare"));
+  }
+  if (const std::uint32_t number = draft.situation().id.number(); number > 1) {
+    offers.push_back({"Previous incident", {.action = RunText{"status"}, .number = number - 1}});
   }
   offers.push_back(counts.known > 0 || incident.declared ? offer_command("Timeline", "timeline")
                                                          : offer_command("Help", "help"));
@@ -210,6 +211,28 @@ void write_task(MessageBuilder& out, Draft& draft, const ShowTask& show) {
   out.buttons(task_offers(draft, *task));
   recent.resize(std::min(recent.size(), kRecentMax));
   for (auto line = recent.rbegin(); line != recent.rend(); ++line) out.line(std::move(*line));
+}
+
+void write_notes(MessageBuilder& out, Draft& draft, std::string_view command_name) {
+  constexpr std::size_t kNotesShownMax = 15;
+  const auto history = draft.history_since({});
+  if (!history) return;
+  const std::vector<RecordedNote> notes = read_notes(*history);
+  std::size_t shown = 0;
+  for (std::size_t number = notes.size(); number > 0; --number) {
+    const RecordedNote& note = notes[number - 1];
+    if (note.removed) continue;
+    std::string line = "*Note " + std::to_string(number) + "* · " + local_time(note.time);
+    line.append(" · ").append(mention(note.author)).append(": ");
+    if (++shown > kNotesShownMax || !out.line(line.append(excerpt(note.added.after, 200)))) {
+      out.last_line("The timeline has the older notes.");
+      break;
+    }
+    out.buttons({offer_command("Remove note " + std::to_string(number),
+                               to_text(ChangeNote{note.added.subject}))});
+  }
+  if (shown == 0) return out.last_line("This incident has no notes.");
+  out.footer("To change one, type " + typed(command_name, "edit note 1: new text") + '.');
 }
 
 void write_timeline(MessageBuilder& out, Draft& draft, const ShowTimeline& show) {

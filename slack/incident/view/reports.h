@@ -16,6 +16,8 @@ inline constexpr std::size_t kLinesPerPageMax = 25;
 void write_overview(MessageBuilder& out, Draft& draft, std::string_view command_name);
 void write_list(MessageBuilder& out, Draft& draft, const List& list, std::string_view command_name);
 void write_task(MessageBuilder& out, Draft& draft, const ShowTask& show);
+// The newest first.
+void write_notes(MessageBuilder& out, Draft& draft, std::string_view command_name);
 void write_timeline(MessageBuilder& out, Draft& draft, const ShowTimeline& show);
 
 }  // namespace slack::incident

@@ -84,6 +84,7 @@ std::vector<std::string> conflict_lines(const crdt::Document& document, const Se
 
 std::string incident_headline(const Incident& incident, const Settings& settings) {
   std::string out = incident.resolved() ? "✅ *" : "🚨 *";
+  if (incident.mark.kind == kDrill) out += "Drill · ";
   if (const std::string_view severity = incident.severity.value(); !severity.empty()) {
     out += value_phrase({FieldKind::kSeverity}, severity, settings) + " · ";
   }
@@ -94,7 +95,7 @@ std::string incident_headline(const Incident& incident, const Settings& settings
 std::string incident_facts(const Incident& incident) {
   std::string out = capitalized(escaped(incident.phase_name(), kRoleCharsMax));
   if (incident.resolved()) {
-    out += " after " + duration_text(incident.phase.time() - incident.declared_at);
+    out += " after " + duration_text(incident.resolved_at - incident.started_at);
   }
   out +=
       incident.lead.value().empty() ? " · No lead" : " · Lead: " + mention(incident.lead.value());
@@ -103,6 +104,10 @@ std::string incident_facts(const Incident& incident) {
     out.append(" · ").append(capitalized(escaped(role, kRoleCharsMax)));
     out.append(": ").append(mention(user));
   }
+  if (!incident.mark.kind.empty()) out += " · Marked as " + mark_phrase(incident.mark.value());
+  if (incident.started_at != incident.declared_at)
+    out += " · Started " + local_time(incident.started_at);
+  if (incident.detected_at) out += " · Detected " + local_time(*incident.detected_at);
   if (incident.archived) out += " · Channel archived";
   return out + " · Declared " + local_time(incident.declared_at);
 }

@@ -1,15 +1,19 @@
 // Names a Slack channel and the documents of its incident.
 //
 // An incident's documents are named after the channel in which it began, and keep that name.
-// links.h finds the incident of a channel, and Incident::channel is where it is now.
+// links.h finds the first incident of a channel, and Incident::channel is where it is now. Later
+// incidents in the same channel add their number to the first one's name, as in "T1/C1~2".
 #pragma once
 
 #include <compare>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "crdt/base/bytes.h"
+#include "crdt/base/number_in.h"
 #include "crdt/base/request_id.h"
 #include "crdt/repository/keyspace.h"
 
@@ -22,6 +26,9 @@ inline constexpr std::string_view kNoticeKeyPrefix = "notice/";
 // Stands for the installation in the name of an incident that began outside Slack. Slack may be
 // down then, and peers must agree on the name without asking it.
 inline constexpr std::string_view kDefaultWorkspace = "default";
+
+// No Slack id has this character, and URLs need not escape it.
+inline constexpr char kNumberMark = '~';
 
 struct ChannelId {
   std::string installation;
@@ -51,6 +58,20 @@ struct ChannelId {
 
   // Slack's ids are in upper case.
   [[nodiscard]] bool is_placeholder() const { return channel.starts_with("new"); }
+
+  // The incident's position among those of its channel, from 1.
+  [[nodiscard]] std::uint32_t number() const {
+    const std::size_t mark = channel.find(kNumberMark);
+    if (mark == std::string::npos) return 1;
+    return crdt::number_in<std::uint32_t>(std::string_view(channel).substr(mark + 1)).value_or(1);
+  }
+
+  // Another incident of the same channel.
+  [[nodiscard]] ChannelId numbered(std::uint32_t number) const {
+    std::string name = channel.substr(0, channel.find(kNumberMark));
+    if (number > 1) name += kNumberMark + std::to_string(number);
+    return {installation, std::move(name)};
+  }
 
   [[nodiscard]] std::string name() const { return installation + '/' + channel; }
   [[nodiscard]] std::string incident_key() const { return std::string(kChannelKeyPrefix) + name(); }

@@ -1,12 +1,14 @@
-// An incident's severity, phase and people.
+// An incident's severity, phase, people and times.
 
+import { incidentPath } from "../../api/client.js";
 import { editText } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { clock, date, titleOf } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { pick, pickPerson } from "../../ui/picker.js";
 import { button, card, person } from "../../ui/widgets.js";
-import { phaseLabel, severityBadge } from "./labels.js";
+import { editTime, pickMark } from "./corrections.js";
+import { MARK_NAMES, phaseLabel, severityBadge } from "./labels.js";
 
 /** @import { Incident, Person } from "../../api/types.js" */
 /** @import { Child } from "../../ui/dom.js" */
@@ -129,8 +131,36 @@ const moment = (time) => h("time", { datetime: time }, `${date(time)}, ${clock(t
  * @param {IncidentStore} store
  * @param {Incident} incident
  */
+function recordProperties(store, incident) {
+  const { started_at, resolved_at, declared_at, duplicate_of, mark = null } = incident;
+  const editable = store.editable && Boolean(declared_at);
+  /** @type {(label: string, key: "started_at" | "detected_at" | "resolved_at") => Child} */
+  const time = (label, key) => {
+    const value = incident[key];
+    const edit = () => editTime(store, label, key, value ?? started_at);
+    return property(label, value ? moment(value) : null, editable && edit);
+  };
+  return [
+    time("Started", "started_at"),
+    declared_at && time("Detected", "detected_at"),
+    resolved_at && time("Resolved", "resolved_at"),
+    declared_at &&
+      property(
+        "Kind",
+        MARK_NAMES.get(mark),
+        editable && ((event) => pickMark(event, store, incident)),
+      ),
+    duplicate_of &&
+      property("Duplicate of", h("a", { href: `#${incidentPath(duplicate_of)}` }, duplicate_of)),
+  ];
+}
+
+/**
+ * @param {IncidentStore} store
+ * @param {Incident} incident
+ */
 export function detailsView(store, incident) {
-  const { declared_by, resolved_at, participants } = incident;
+  const { declared_by, participants } = incident;
   return h(
     "div.details",
     card(
@@ -145,8 +175,7 @@ export function detailsView(store, incident) {
       ),
       h(
         "dl.properties",
-        property("Started", moment(incident.started_at)),
-        resolved_at && property("Resolved", moment(resolved_at)),
+        recordProperties(store, incident),
         declared_by && property("Declared by", person(declared_by)),
         participants.length > 0 && property("Participants", h("div.row", participants.map(person))),
       ),

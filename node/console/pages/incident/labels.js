@@ -23,6 +23,17 @@ const PHASE_TONES = new Map([
   ["resolved", "success"],
 ]);
 
+/** @type {Map<Summary["mark"], string>} */
+export const MARK_NAMES = new Map([
+  [null, "Real incident"],
+  ["drill", "Drill"],
+  ["false_alarm", "False alarm"],
+  ["duplicate", "Duplicate"],
+]);
+
+/** @param {Summary} incident */
+export const markBadge = ({ mark }) => mark && badge("neutral", MARK_NAMES.get(mark));
+
 /** @param {AbortSignal} signal */
 export function loadSettings(signal) {
   return /** @type {Resource<Settings>} */ (resourceAt(signal, "/settings")).poll(SETTINGS_POLL_MS);

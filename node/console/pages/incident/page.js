@@ -20,7 +20,7 @@ import {
 import { conflictsView } from "./conflicts.js";
 import { detailsView } from "./details.js";
 import { historyBar, historyButton } from "./history.js";
-import { channelLabel, phaseLabel, severityBadge } from "./labels.js";
+import { channelLabel, markBadge, phaseLabel, severityBadge } from "./labels.js";
 import { pagesView } from "./pages.js";
 import { IncidentStore } from "./store.js";
 import { TaskList } from "./tasks.js";
@@ -98,6 +98,7 @@ export class IncidentPage {
           "div.facts",
           severityBadge(incident.severity, store.settings.data),
           phaseLabel(incident.phase),
+          markBadge(incident),
           this.#age(incident),
           channelLabel(incident),
         ),

@@ -5,6 +5,7 @@ import { submitOnControlEnter } from "../../ui/draft.js";
 import { clock, date, dateTime, titleOf } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { button, card, formError, loaded, prose, segments, select } from "../../ui/widgets.js";
+import { noteButtons } from "./corrections.js";
 
 /** @import { TimelineEntry } from "../../api/types.js" */
 /** @import { IconName } from "../../ui/icons.js" */
@@ -53,11 +54,17 @@ export class Timeline {
     // Stored with the text, so that an unsent note does not come back as an update.
     const kind = store.draft("post kind");
     const isNote = kind.text === "note";
+    const time = store.draft("post time");
     /** @param {string} text */
     const send = async (text) => {
-      if (isNote) return store.send("POST", "/timeline", { text });
-      await store.send("POST", "/updates", { text, phase: this.#phase || undefined });
-      this.#phase = "";
+      if (isNote) {
+        const at = time.text ? new Date(time.text).toISOString() : undefined;
+        await store.send("POST", "/timeline", { text, at });
+        time.text = "";
+      } else {
+        await store.send("POST", "/updates", { text, phase: this.#phase || undefined });
+        this.#phase = "";
+      }
     };
     const phases = (store.settings.data?.phases ?? []).map((name) => [name, titleOf(name)]);
     return h(
@@ -91,6 +98,12 @@ export class Timeline {
             this.#phase,
             (phase) => (this.#phase = phase),
             { "aria-label": "New phase" },
+          ),
+        isNote &&
+          h(
+            "label.row.muted.small",
+            "Time, if earlier",
+            h("input.input", { ...time.input, type: "datetime-local" }),
           ),
         button(isNote ? "Add note" : "Post update", {
           type: "submit",
@@ -131,13 +144,14 @@ export class Timeline {
    * @param {TimelineEntry} entry
    * @param {number} key
    */
-  #entry({ at, text, type }, key) {
+  #entry({ at, text, type, note }, key) {
     const [, name = "edit", tone = "neutral"] = MARKS.find(([kind]) => kind.test(type)) ?? [];
     return h(
       "li.entry",
       { key },
       h("span.mark", { class: tone }, icon(name)),
       h("p.grow", prose(text)),
+      note && this.#store.editable && noteButtons(this.#store, note),
       button(h("time", { datetime: at }, clock(at)), {
         class: "quiet compact",
         title: `Show the incident as of ${dateTime(at)}`,

@@ -27,7 +27,7 @@ export function columnTitle(column) {
   return titleOf(
     column
       .replace(/_(acknowledge|resolve)$/, "_time_to_$1")
-      .replace("since_declared", "time_since_declared"),
+      .replace(/since_(declared|started)/, "time_$&"),
   ).replace("follow ups", "follow-ups");
 }
 

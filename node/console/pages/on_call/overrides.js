@@ -5,7 +5,7 @@ import { session } from "../../api/session.js";
 import { openForm } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { draftOf } from "../../ui/draft.js";
-import { dateTime } from "../../ui/format.js";
+import { dateTime, localInputText } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
 import { pickPerson } from "../../ui/picker.js";
 import { toast } from "../../ui/toasts.js";
@@ -15,10 +15,6 @@ import { nameIn } from "./calendar.js";
 /** @import { Override, Person, Schedule } from "../../api/types.js" */
 
 const DEFAULT_LENGTH_MS = 8 * 3_600_000;
-
-/** @param {Date} time */
-const localInputText = (time) =>
-  new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 
 /**
  * @param {Schedule} schedule

@@ -59,6 +59,13 @@ const Strings kCommandPieces{"add",
                              "and",
                              "please",
                              "page",
+                             "started",
+                             "13:50",
+                             "20m ago",
+                             "at",
+                             "drill",
+                             "duplicate of",
+                             "previous",
                              "monitoring",
                              "in a new channel",
                              "--new",
@@ -149,10 +156,10 @@ SetIncident any_incident_change() {
   return set;
 }
 
-ShowPast any_moment() {
+TypedTime any_moment() {
   if (*rc::gen::arbitrary<bool>()) return {std::chrono::minutes(*rc::gen::inRange(0, 100'000))};
-  ShowPast show{.clock = std::chrono::seconds(*rc::gen::inRange(0, 86'400)),
-                .utc = *rc::gen::arbitrary<bool>()};
+  TypedTime show{.clock = std::chrono::seconds(*rc::gen::inRange(0, 86'400)),
+                 .utc = *rc::gen::arbitrary<bool>()};
   const int day = *rc::gen::inRange(0, 4);
   if (day < 2) show.days_back = day;
   if (day == 2) show.date = std::chrono::sys_days(std::chrono::days(*rc::gen::inRange(0, 30'000)));
@@ -181,9 +188,17 @@ std::vector<Command> any_commands() {
                *rc::gen::element(Strings{}, Strings{"red", "done"}), page},
           ShowTask{any_ref()},
           ShowTimeline{task, page},
-          any_moment(),
+          ShowPast{any_moment()},
+          Note{task, "x " + any_text(), any_moment()},
+          ChangeNote{*rc::gen::element<std::string>("", "2", "a01e6836a2b232fd-1"),
+                     any_of_or_none({"x " + any_text()})},
+          SetTime{static_cast<KeyTime>(*rc::gen::inRange(0, 3)), any_moment()},
+          *rc::gen::element(SetMark{}, SetMark{MarkKind::kDrill}, SetMark{MarkKind::kFalseAlarm},
+                            SetMark{MarkKind::kDuplicate, "C2"},
+                            SetMark{MarkKind::kDuplicate, "T1/C2~2"}),
           ShowStats{std::chrono::days(*rc::gen::element(0, 1, 30, 36'500))},
-          Show{static_cast<Report>(*rc::gen::inRange(0, 4))},
+          Show{*rc::gen::element(Report::kOverview, Report::kPlaybooks, Report::kSettings,
+                                 Report::kHealth)},
           task ? OpenForm{FormKind::kEditTask, task}
                : OpenForm{*rc::gen::element(FormKind::kAddTask, FormKind::kDeclare,
                                             FormKind::kUpdateIncident)},

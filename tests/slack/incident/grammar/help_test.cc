@@ -40,10 +40,19 @@ TEST(CommandHelp, UsesTheVocabularyWithinItsLimits) {
 }
 
 TEST(CommandHelp, ShowsOnlyFormsThatWork) {
-  const std::pair<std::string_view, std::string_view> values[] = {
-      {"[", ""},          {"]", ""},           {"TEXT", "some words"},  {"TITLE", "db down"},
-      {"FILTER", "mine"}, {"NAME", "comms"},   {"PHASE", "identified"}, {"VERB", "add"},
-      {"N", "2"},         {"!status", "!red"}, {"POLICY", "comms"}};
+  const std::pair<std::string_view, std::string_view> values[] = {{"[", ""},
+                                                                  {"]", ""},
+                                                                  {"TEXT", "some words"},
+                                                                  {"TITLE", "db down"},
+                                                                  {"FILTER", "mine"},
+                                                                  {"NAME", "comms"},
+                                                                  {"PHASE", "identified"},
+                                                                  {"VERB", "add"},
+                                                                  {"COMMAND", "list"},
+                                                                  {"#channel", "<#C2>"},
+                                                                  {"N", "2"},
+                                                                  {"!status", "!red"},
+                                                                  {"POLICY", "comms"}};
   const Vocabulary vocabulary{.on_call_names =
                                   [] {
                                     return OnCallNames{{"comms"}, {"comms"}};
@@ -55,7 +64,8 @@ TEST(CommandHelp, ShowsOnlyFormsThatWork) {
       for (const auto& [name, value] : values) {
         while (text.find(name) != text.npos) text.replace(text.find(name), name.size(), value);
       }
-      const std::string_view read = verb_of(parse(text, vocabulary).front());
+      const std::string_view read =
+          verb_of(parse(after_previous(text).value_or(text), vocabulary).front());
       EXPECT_NE(read, "ask") << text;
       EXPECT_EQ(read == "add", verb.name() == "add") << text;
     }

@@ -45,7 +45,7 @@ inline std::string broken_parse_law(std::string_view text, slack::incident::Sour
   const std::vector<Command> commands = parse(text, three_tasks(source));
   if (commands.empty() || commands.size() > kCommandsMax) return "number of commands";
   for (const Command& command : commands) {
-    if (commands.size() > 1 && !grammar::is_change(command)) return "batch with a query";
+    if (commands.size() > 1 && !is_change(command)) return "batch with a query";
     if (const Ask* ask = std::get_if<Ask>(&command)) return broken_ask_law(*ask);
     const Add* add = std::get_if<Add>(&command);
     if (add != nullptr && (add->text.empty() || slack::to_markup(add->text) != add->text)) {

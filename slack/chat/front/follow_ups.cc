@@ -1,0 +1,54 @@
+#include "slack/chat/front/follow_ups.h"
+
+#include "slack/incident/links/series.h"
+#include "slack/incident/view/message_builder.h"
+#include "slack/incident/view/phrases.h"
+#include "slack/incident/view/task_lines.h"
+
+namespace slack::chat {
+namespace {
+
+constexpr std::size_t kFollowUpIncidentsMax = 200;  // Each is one document to read.
+
+}  // namespace
+
+Outcome list_follow_ups(Session& session) {
+  const Settings& settings = session.situation().settings;
+  std::vector<ChannelId> series = series_of(session.context(), session.situation().id);
+  MessageBuilder out;
+  std::size_t shown = 0;
+  std::size_t hidden = 0;
+  for (std::size_t read = 0; read < kFollowUpIncidentsMax && !series.empty(); ++read) {
+    const ChannelId id = std::move(series.back());
+    series.pop_back();
+    const auto document = session.context().copy_of(id.incident_key());
+    if (!document) continue;
+    const Incident incident = read_incident(*document, id);
+    const TaskList list = incident.resolved() ? read_tasks(*document) : TaskList();
+    std::string heading =
+        incident_headline(incident, settings) + " · " + local_time(incident.resolved_at) + '\n';
+    for (const Task& task : list.tasks) {
+      if (!task.open(settings.statuses)) continue;
+      if (hidden > 0 || !out.line(std::exchange(heading, "") + task_line(task, settings))) {
+        ++hidden;
+        continue;
+      }
+      ++shown;
+      const FieldId status{FieldKind::kStatus, std::string(task.id)};
+      const SetField done{status, std::string(kDone), version_of(*document, status.path())};
+      out.buttons({{"Done", {done, {}, id.number()}},
+                   {"Show", {RunText{"show " + task.label()}, {}, id.number()}}});
+    }
+  }
+  if (shown == 0) {
+    out.line("No resolved incident in this channel has open tasks.");
+    out.buttons({offer_command("Show the current tasks", "list")});
+  }
+  if (hidden > 0) out.last_line("… and " + std::to_string(hidden) + " more in the console.");
+  if (!series.empty()) {
+    out.footer("This covers the last " + count_of(kFollowUpIncidentsMax, "incident") + '.');
+  }
+  return {.reply = out.finish(), .verb = "follow-ups"};
+}
+
+}  // namespace slack::chat

@@ -1,0 +1,100 @@
+#include "slack/chat/front/routing.h"
+
+#include <algorithm>
+
+#include "crdt/base/planted.h"
+#include "crdt/types/handled_set.h"
+#include "slack/chat/notify/message_fetcher.h"
+#include "slack/incident/links/series.h"
+#include "slack/incident/model/messages.h"
+#include "slack/incident/respond.h"
+
+namespace slack::chat {
+namespace {
+
+bool declares_here(const Command& command) {
+  const auto* declare = std::get_if<Declare>(&command);
+  return declare != nullptr ? declare->place == Place::kHere
+                            : command == Command(OpenForm{FormKind::kDeclare});
+}
+
+}  // namespace
+
+IncidentRouter::IncidentRouter(Services& services, const SlashCommand& sender)
+    : services_(services),
+      sender_(sender),
+      stored_(series_of(services.context,
+                        find_incident(services.context, sender.tenant(), sender.channel_id))),
+      series_(stored_) {
+  drop_withdrawn(services.context, series_);
+}
+
+// A corrupt document reads as empty. The replica refuses a request for it.
+const crdt::Document& IncidentRouter::document_at(std::size_t position) const {
+  static const crdt::Document kEmpty;
+  const auto document = services_.context.document(series_[position].incident_key());
+  return document ? **document : kEmpty;
+}
+
+// A request that is late, or is delivered again, must not change an incident that began since.
+std::size_t IncidentRouter::position_when_sent() const {
+  constexpr std::chrono::microseconds kMarkersLast(crdt::kHandledMicros);
+  std::size_t position = series_.size() - 1;
+  if (crdt::planted(crdt::Bug::kRetryReachesNextIncident)) return position;
+  for (std::size_t at = position; at > 0; --at) {
+    const crdt::Document& document = document_at(at);
+    if (crdt::is_handled(document, sender_.id)) return at;
+    const crdt::WallTime declared_at = read_incident(document, series_[at]).declared_at;
+    if (declared_at + kMarkersLast < sender_.signed_at) return position;
+    if (at == position && unix_seconds(sender_.signed_at) < unix_seconds(declared_at)) --position;
+  }
+  return position > 0 && crdt::is_handled(document_at(0), sender_.id) ? 0 : position;
+}
+
+bool IncidentRouter::can_be_followed(std::size_t position) const {
+  const crdt::Document& document = document_at(position);
+  return read_incident(document, series_[position]).resolved() &&
+         !crdt::is_handled(document, sender_.id) &&
+         !services_.context.has_older_peer(kSeriesVersion);
+}
+
+ChannelId IncidentRouter::numbered(std::uint32_t number) const {
+  const auto found = std::ranges::find(stored_, number, &ChannelId::number);
+  return found == stored_.end() ? current() : *found;
+}
+
+ChannelId IncidentRouter::for_text(std::string_view text, Source source) const {
+  const std::size_t position = position_when_sent();
+  const ChannelId& id = series_[position];
+  if (source != Source::kProgram && position > 0 && after_previous(text)) {
+    const bool handled = crdt::is_handled(document_at(position), sender_.id);
+    return handled ? id : series_[position - 1];
+  }
+  if (!can_be_followed(position)) return id;
+  const crdt::Document empty;
+  Vocabulary vocabulary =
+      vocabulary_of(sender_, services_.shared.settings.get(services_.context), empty);
+  vocabulary.source = source;
+  return declares_here(parse(text, vocabulary).front()) ? id.numbered(id.number() + 1) : id;
+}
+
+ChannelId IncidentRouter::for_declaration() const {
+  const std::size_t position = position_when_sent();
+  const ChannelId& id = series_[position];
+  return can_be_followed(position) ? id.numbered(id.number() + 1) : id;
+}
+
+ChannelId IncidentRouter::for_message(const std::string& ts) const {
+  if (series_.size() == 1 || !is_ts(ts)) return current();
+  const std::string task = message_task_id(sender_.channel_id, ts);
+  for (std::size_t at = series_.size(); at-- > 0;) {
+    const crdt::Document& document = document_at(at);
+    if (is_tracked(document, ts) || find_task(document, task)) return series_[at];
+    // Earlier incidents had ended before the message was written.
+    const Incident incident = read_incident(document, series_[at]);
+    if (incident.declared && incident.declared_at + std::chrono::minutes(1) < time_of_ts(ts)) break;
+  }
+  return series_[position_when_sent()];
+}
+
+}  // namespace slack::chat

@@ -1,0 +1,39 @@
+// Chooses which of a channel's incidents a request concerns. docs/design/features.md has the rules.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "slack/chat/front/session.h"
+#include "slack/incident/grammar/grammar.h"
+
+namespace slack::chat {
+
+// Every method invalidates document pointers, and none writes.
+class IncidentRouter {
+ public:
+  // The sender must outlive the router. REQUIRES a sender with a channel.
+  IncidentRouter(Services& services, const SlashCommand& sender);
+
+  [[nodiscard]] const ChannelId& current() const { return series_.back(); }
+  // Returns current() if this peer does not have the incident.
+  [[nodiscard]] ChannelId numbered(std::uint32_t number) const;
+
+  [[nodiscard]] ChannelId for_text(std::string_view text, Source source) const;
+  [[nodiscard]] ChannelId for_declaration() const;
+  // For a pin, a reaction or an edit.
+  [[nodiscard]] ChannelId for_message(const std::string& ts) const;
+
+ private:
+  [[nodiscard]] const crdt::Document& document_at(std::size_t position) const;
+  [[nodiscard]] std::size_t position_when_sent() const;
+  [[nodiscard]] bool can_be_followed(std::size_t position) const;
+
+  Services& services_;
+  const SlashCommand& sender_;
+  std::vector<ChannelId> stored_;
+  std::vector<ChannelId> series_;  // Without the withdrawn incidents at its end.
+};
+
+}  // namespace slack::chat

@@ -1,0 +1,27 @@
+// Corrects an incident's record: its key times, its notes, and whether it counts in statistics.
+#pragma once
+
+#include <optional>
+
+#include "slack/incident/change/draft.h"
+#include "slack/incident/grammar/command.h"
+
+namespace slack::incident {
+
+// Reads the time in the sender's zone. One without a day is taken to be near the incident. Returns
+// nothing if it refused the draft.
+[[nodiscard]] std::optional<crdt::WallTime> past_time(Draft& draft, const TypedTime& time);
+// Returns false if it refused the draft.
+[[nodiscard]] bool require_past(Draft& draft, crdt::WallTime time);
+
+// Without `time`, restores the default. Setting the time of the resolution resolves the incident.
+void set_key_time(Draft& draft, KeyTime which, std::optional<crdt::WallTime> time);
+// Refuses a draft that has put the key times out of order. Call it after the request's last change.
+void check_key_times(Draft& draft);
+
+// A false alarm or a duplicate is also resolved.
+void set_mark(Draft& draft, const SetMark& command);
+
+void change_note(Draft& draft, const ChangeNote& change);
+
+}  // namespace slack::incident

@@ -1,0 +1,34 @@
+#include "slack/incident/links/original.h"
+
+#include "slack/inbound/slash_command.h"
+#include "slack/incident/grammar/command.h"
+#include "slack/incident/links/links.h"
+#include "slack/incident/links/series.h"
+#include "slack/incident/model/incident.h"
+
+namespace slack::incident {
+
+std::optional<ChannelId> find_original(FeatureContext& context, const std::string& name,
+                                       const ChannelId& duplicate, const Tenant& tenant,
+                                       const std::function<bool(const ChannelId&)>& may_see) {
+  std::vector<ChannelId> candidates;  // The last that is declared is meant.
+  if (name == kPreviousWord) {
+    if (duplicate.number() > 1) candidates = {duplicate.numbered(duplicate.number() - 1)};
+  } else if (is_slack_id(name)) {
+    candidates = series_of(context, find_incident(context, tenant, name));
+    if (candidates.size() > 1) std::erase(candidates, duplicate);
+  } else if (const auto id = incident_named(context, name)) {
+    candidates = {*id};
+  }
+  for (auto id = candidates.rbegin(); id != candidates.rend(); ++id) {
+    const auto document = context.copy_of(id->incident_key());
+    if (!document) return std::nullopt;
+    const Incident incident = read_incident(*document, *id);
+    if (!incident.declared) continue;
+    ChannelId original = incident.merged_into.value_or(*id);
+    return may_see(original) ? std::optional(std::move(original)) : std::nullopt;
+  }
+  return std::nullopt;
+}
+
+}  // namespace slack::incident

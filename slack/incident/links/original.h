@@ -1,0 +1,19 @@
+// Finds the incident that another is said to be a duplicate of.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "slack/feature/context.h"
+#include "slack/incident/vocabulary/channel_key.h"
+
+namespace slack::incident {
+
+// `name` is as in SetMark::original. Returns nothing unless the incident is declared and
+// `may_see` accepts it. Leaves document pointers valid, if `may_see` does.
+[[nodiscard]] std::optional<ChannelId> find_original(
+    FeatureContext& context, const std::string& name, const ChannelId& duplicate,
+    const Tenant& tenant, const std::function<bool(const ChannelId&)>& may_see);
+
+}  // namespace slack::incident

@@ -1,0 +1,34 @@
+// The incidents that follow one another in one channel.
+//
+// The next incident's name depends only on that of the resolved one, so people who declare it on
+// both sides of a partition write to the same document. Nothing else records the series.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "slack/feature/context.h"
+#include "slack/incident/vocabulary/channel_key.h"
+
+namespace slack::incident {
+
+// Peers with an older version of the incident feature send every request to the first incident.
+inline constexpr std::uint16_t kSeriesVersion = 3;
+inline constexpr std::size_t kSeriesLengthMax = 100'000;
+
+// The keys of all incidents after the first start with this.
+[[nodiscard]] inline std::string series_key_prefix(const ChannelId& id) {
+  return id.numbered(1).incident_key() + kNumberMark;
+}
+
+// Returns the first incident of the series that `id` belongs to, and then the later ones that this
+// peer has, in order. Leaves document pointers valid.
+[[nodiscard]] std::vector<ChannelId> series_of(FeatureContext& context, const ChannelId& id);
+
+// Removes the last incidents while they have been withdrawn and have no tasks. What is then last is
+// the channel's current incident. Invalidates document pointers.
+void drop_withdrawn(FeatureContext& context, std::vector<ChannelId>& series);
+
+}  // namespace slack::incident

@@ -1,0 +1,176 @@
+// Incidents that follow one another in one channel.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/node/replica/api/client.h"
+
+namespace tests::incident {
+namespace {
+
+struct NextIncident : testing::Test {
+  NextIncident() {
+    team.ir("declare Checkout is down sev 1");
+    team.ir("add write the report <@U2>\nadd fix the alarm");
+    team.run(60s);
+    team.ir("resolve");
+    team.run();
+  }
+
+  nlohmann::json first() { return team.read("/incidents/T1/C1"); }
+  nlohmann::json second(std::size_t peer = 0) {
+    return team.read("/incidents/T1/C1~2", {.peer = peer});
+  }
+  std::string board_ts(const std::string& title) {
+    for (const auto& message : team.slack.messages("C1")) {
+      const bool is_board = message.blocks.find("Add a task") != std::string::npos;
+      if (is_board && message.blocks.find(title) != std::string::npos) return message.ts;
+    }
+    return "none";
+  }
+  void press_on_board(const std::string& title, const std::string& label, std::size_t peer = 0) {
+    team.act(team.slack.client().press_in_channel(team.now(), "U1", label, "C1", board_ts(title)),
+             peer);
+  }
+
+  api::ApiTeam team;
+};
+
+TEST_F(NextIncident, HasItsOwnRecordAndLeavesTheFirstAsItWas) {
+  const nlohmann::json before = first();
+  EXPECT_THAT(team.ir("declare Search is slow sev 3", "U2", 1), HasSubstr("You declared"));
+  EXPECT_THAT(team.ir("add add a replica", "U2", 2), HasSubstr("#1"));
+  team.run(120s);
+  EXPECT_THAT(team.ir("declare Another"), HasSubstr("already has an incident: Search is slow"));
+  team.ir("resolve");
+  team.run();
+  for (const char* key : {"id", "title", "severity", "started_at", "resolved_at", "tasks"}) {
+    EXPECT_EQ(first()[key], before[key]) << key;
+    EXPECT_NE(second()[key], before[key]) << key;
+  }
+  EXPECT_EQ(second()["channel"]["id"], "C1");
+  EXPECT_THAT(team.titles(), ElementsAre("Search is slow", "Checkout is down"));
+  EXPECT_THAT(team.exported(), AllOf(HasSubstr("# Search is slow"), Not(HasSubstr("report"))));
+  EXPECT_THAT(team.ir("stats"), AllOf(HasSubstr("2 resolved"), HasSubstr("Open follow-ups: 3")));
+  std::vector<std::string> pinned;
+  for (const auto& message : team.slack.messages("C1")) {
+    if (message.pinned) pinned.push_back(message.ts);
+  }
+  EXPECT_THAT(pinned, ElementsAre(board_ts("Search is slow")));
+  team.ir("declare Mail is late");
+  EXPECT_EQ(team.read("/incidents/T1/C1~3")["title"], "Mail is late");
+}
+
+TEST_F(NextIncident, KeepsTheFollowUpsOfTheFirstWithinReach) {
+  EXPECT_THAT(team.ir("previous"), HasSubstr("no earlier incident"));
+  team.ir("declare Search is slow\nadd add a replica\nadd warm the cache");
+  team.run();
+  EXPECT_THAT(team.home("U2"), HasSubstr("write the report"));
+  EXPECT_THAT(team.press(team.ir("status"), "Previous incident"), HasSubstr("2 follow-ups"));
+  const std::string follow_ups = team.ir("follow-ups");
+  EXPECT_THAT(follow_ups, AllOf(HasSubstr("fix the alarm"), Not(HasSubstr("replica"))));
+  team.press(follow_ups, "Done");
+  EXPECT_THAT(team.ir("previous done 2"), HasSubstr("“Checkout is down” is resolved"));
+  EXPECT_EQ(first()["open_tasks"], 0);
+  EXPECT_EQ(second()["open_tasks"], 2);
+  team.ir("previous export");
+  team.run(10s);
+  EXPECT_THAT(team.slack.direct_messages("U1").back().files.at(0).bytes, HasSubstr("# Checkout"));
+}
+
+TEST_F(NextIncident, EachButtonAndFormActsOnTheIncidentThatShowedIt) {
+  team.ir("declare Search is slow\nadd add a replica");
+  team.run();
+  press_on_board("Checkout is down", "Done");
+  press_on_board("Search is slow", "Take");
+  press_on_board("Checkout is down", "Add a task");
+  EXPECT_EQ(team.submit("U1", {{"text", "call the vendor"}}), "");
+  EXPECT_EQ(first()["tasks"].size(), 3);
+  EXPECT_EQ(first()["open_tasks"], 2);
+  EXPECT_EQ(second()["tasks"][0]["assignees"][0]["id"], "U1");
+  const std::string reply = team.ir("sev 2");
+  team.ir("resolve");
+  team.ir("declare Mail is late sev 2");
+  team.press(reply, "Undo");
+  EXPECT_TRUE(second()["severity"].is_null());
+  EXPECT_EQ(team.read("/incidents/T1/C1~3")["severity"]["name"], "2");
+}
+
+TEST_F(NextIncident, IsOneIncidentAcrossAPartition) {
+  team.split_off(2);
+  team.ir("declare Search is slow\nadd add a replica", "U1", 0);
+  team.run();
+  press_on_board("Search is slow", "Done", 2);
+  team.run();
+  EXPECT_THAT(team.last_ephemeral("U1"), HasSubstr("not received the incident"));
+  team.ir("declare Search times out\nadd warm the cache", "U2", 2);
+  team.cluster.heal();
+  team.run(60s);
+  EXPECT_EQ(team.titles().size(), 2);
+  EXPECT_EQ(second(2)["open_tasks"], 2);
+  EXPECT_EQ(second(2)["conflicts"][0]["field"], "i/title");
+  EXPECT_EQ(first()["open_tasks"], 2);
+  EXPECT_EQ(team.boards().size(), 2);
+}
+
+TEST_F(NextIncident, IsNotChangedByARequestFromBeforeItBegan) {
+  team.ir("reopen");
+  const std::string resolve = team.slack.client().command(team.now(), "U1", "/ir resolve");
+  team.act(resolve);
+  team.ir("declare Search is slow");
+  team.run();
+  team.act(resolve, 1);
+  EXPECT_EQ(second()["state"], "open");
+}
+
+TEST_F(NextIncident, CanBeWithdrawnAndDeclaredFromAForm) {
+  team.ir("declare Search is slow");
+  team.ir("undo");
+  EXPECT_THAT(team.ir("status"), HasSubstr("Checkout is down"));
+  const std::string reply = team.ir("add restart the index");
+  EXPECT_THAT(reply, HasSubstr("is resolved, so new tasks are follow-ups"));
+  team.press(reply, "Declare the next incident");
+  EXPECT_EQ(team.submit("U1", {{"title", "Search is down"}}), "");
+  EXPECT_EQ(second()["title"], "Search is down");
+  EXPECT_EQ(second()["tasks"].size(), 0);
+}
+
+TEST_F(NextIncident, EventsOfTheChannelReachTheEarlierIncident) {
+  const std::string ts = team.slack.people().say(team.now(), "C1", "U2", "the password is hunter2");
+  team.slack.people().pin(team.now(), "C1", "U2", ts);
+  team.run();
+  team.ir("declare Search is slow");
+  team.run(120s);
+  ASSERT_THAT(team.ir("previous timeline"), HasSubstr("hunter2"));
+  team.slack.people().erase(team.now(), "C1", ts);
+  const api::Via bob{team.sign_in_from_slack("U2")};
+  team.slack.directory().at("C1").has_everyone = false;
+  team.slack.directory().at("C1").members.insert({"U1", "U2"});
+  team.slack.people().convert_to_private(team.now(), "C1", "U1");
+  team.run();
+  EXPECT_THAT(team.ir("previous timeline"), Not(HasSubstr("hunter2")));
+  EXPECT_EQ(first()["private"], true);
+  team.ir("previous unassign 1 <@U2>");
+  team.slack.people().set_member(team.now(), "C1", "U2", false);
+  team.run();
+  EXPECT_EQ(team.call("GET", "/incidents/T1/C1", {}, bob).status, 404);
+  team.slack.people().change_channel_id(team.now(), "C1", "C9");
+  team.run();
+  EXPECT_THAT(team.ir("status", "U1", 0, "C9"), HasSubstr("Search is slow"));
+  EXPECT_EQ(first()["channel"]["id"], "C9");
+}
+
+TEST(NextIncidentInANewChannel, FollowsTheOneThatMadeTheChannel) {
+  api::ApiTeam team;
+  const std::string path = team.declare({{"title", "Checkout is down"}});
+  team.run();
+  const std::string channel = team.read(path)["channel"]["id"];
+  team.slack.people().set_member(team.now(), channel, "U1", true);
+  team.ir("resolve", "U1", 0, channel);
+  team.ir("declare Checkout is down again", "U1", 0, channel);
+  team.run();
+  EXPECT_EQ(team.read(path + "~2")["channel"]["id"], channel);
+  EXPECT_EQ(team.boards(channel).size(), 2);
+}
+
+}  // namespace
+}  // namespace tests::incident
