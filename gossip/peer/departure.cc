@@ -20,17 +20,21 @@ void Departure::on_message(Link& link, const Removal& message) {
   if (message.step == Removal::Step::kCancel) abandon();
 }
 
+bool Departure::ignores_data_from(const Link& link) {
+  if (leaving()) ignored_.insert(link.id);
+  return leaving();
+}
+
 void Departure::on_closed(LinkId link) {
+  ignored_.erase(link);
   if (attempt_ && attempt_->link == link) abandon();
 }
 
 void Departure::end_batch(crdt::Instant now) {
-  if (std::exchange(rescan_, false)) {
-    for (auto& [id, link] : links_) {
-      if (link.hello) scans_.restart(now, link);
-    }
+  if (!attempt_) {
+    for (const LinkId id : std::exchange(ignored_, {})) scans_.restart(now, links_.at(id));
+    return;
   }
-  if (!attempt_) return;
   Link& link = links_.at(attempt_->link);
   if (!link.sender.live() || !link.sender.settled(repository_.head())) {
     return offers_.expedite_up_to(repository_.head());
@@ -43,14 +47,16 @@ void Departure::end_batch(crdt::Instant now) {
 
 void Departure::commit(Link& link) {
   const auto record = to_record(*attempt_->entry);
-  if (record && roster_.submit(*record)) return attempt_.reset();
+  if (record && roster_.submit(*record)) {
+    ignored_.clear();
+    return attempt_.reset();
+  }
   link.send(Removal{Removal::Step::kRefuse, attempt_->number});
   abandon();
 }
 
 void Departure::abandon() {
   attempt_.reset();
-  rescan_ = true;
   output_.info("the removal of this peer was cancelled; it accepts changes again");
 }
 

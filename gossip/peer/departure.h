@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/instant.h"
@@ -36,6 +37,8 @@ class Departure {
         output_(output) {}
 
   [[nodiscard]] bool leaving() const { return attempt_.has_value(); }
+  // Whether to ignore a push or an offer. If so, the link is scanned again should the peer stay.
+  [[nodiscard]] bool ignores_data_from(const Link& link);
 
   // Ignores the steps that are meant for a RemovalRequest.
   void on_message(Link& link, const Removal& message);
@@ -61,7 +64,8 @@ class Departure {
   RosterSync& roster_;
   Output& output_;
   std::optional<Attempt> attempt_;
-  bool rescan_ = false;  // The pushes and offers that were ignored must be fetched again.
+  // Restarting other scans too would keep a long set reconciliation from ever finishing.
+  std::set<LinkId> ignored_;
 };
 
 }  // namespace gossip

@@ -69,13 +69,13 @@ void Replicator::on_closed(Instant now, const Link& link) {
 
 LinkResult Replicator::on_message(Instant now, Link& link, const Message& message) {
   if (const auto* push = std::get_if<Push>(&message)) {
-    if (!departure_.leaving()) return push_receiver_.on_push(now, link, *push);
+    if (!departure_.ignores_data_from(link)) return push_receiver_.on_push(now, link, *push);
   } else if (const auto* pushed = std::get_if<Pushed>(&message)) {
     pushes_.on_acknowledged(link, *pushed);
   } else if (const auto* resume = std::get_if<Resume>(&message)) {
     return on_resume(now, link, *resume);
   } else if (const auto* offer = std::get_if<Offer>(&message)) {
-    if (!departure_.leaving()) offer_receiver_.on_offer(now, link, *offer);
+    if (!departure_.ignores_data_from(link)) offer_receiver_.on_offer(now, link, *offer);
   } else if (const auto* expand = std::get_if<Expand>(&message)) {
     return offers_.on_expand(link, *expand);
   } else if (const auto* resolved = std::get_if<Resolved>(&message)) {

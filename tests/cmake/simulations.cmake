@@ -24,6 +24,9 @@ muster_simulation(simulation.incident_seeds 4 100 --incidents 3 --minutes 3)
 muster_simulation(simulation.page_seeds 8 200 --pages 4 --minutes 3)
 # An operator removes a peer that holds the only copy of a task, shortly after it has reconnected.
 muster_simulation(simulation.removal_seed 1 1 --seed 771000765 --webhooks 2 --minutes 5 --faults=all)
+# An operator keeps trying to remove a joining peer whose set reconciliation outlasts one attempt.
+muster_simulation(simulation.slow_removal_seed 1 1 --seed 912281376 --members 3 --minutes 2
+                  --faults=all)
 # Real LMDB files, with frequent disk and power failures.
 muster_simulation(simulation.lmdb_seeds 4 20 --store lmdb --minutes 2 --faults
                   crash,power-loss,all-down,disk-error,disk-full,lying-disk,rollback,wipe)
