@@ -82,7 +82,7 @@ TEST(FreeTextRules, AnswerQuestionsAndReportNames) {
                   {"/ir summary", "status"},
                   {"/ir roles", "status"},
                   {"/ir actions", "list"},
-                  {"/ir follow-ups", "list"},
+                  {"/ir follow-ups", "follow-ups"},
                   {"/ir incidents", "incidents"},
                   {"/ir list incidents", "incidents"},
                   {"/ir new", "declare"}});
@@ -103,7 +103,7 @@ TEST(FreeTextRules, RunClearNewsAndOfferTheLikelyCommandOtherwise) {
                   {"/ir close", "? resolve"},
                   {"/ir end", "? resolve"},
                   {"/ir cancel incident", "? resolve"},
-                  {"@Muster false alarm", "? resolve"},
+                  {"@Muster false alarm", "? mark as false alarm"},
                   {"/ir mitigated", "? status monitoring"},
                   {"@Muster it's back, reopening", "? reopen"},
                   {"@Muster don't close 3 yet", "? show 3"},
