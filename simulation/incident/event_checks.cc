@@ -111,8 +111,8 @@ class EventChecker {
       later.erase(activity.request);
       const auto request = evidence_.requests.find(activity.request);
       if (request == evidence_.requests.end()) continue;
-      for (const crdt::RequestId& predecessor : request->second.predecessors) {
-        if (!later.contains(predecessor)) continue;
+      for (const auto& [predecessor, key] : request->second.predecessors) {
+        if (key != incident.key || !later.contains(predecessor)) continue;
         fail("the history is in causal order",
              words(activity.request) + " is listed before " + words(predecessor));
       }

@@ -22,7 +22,8 @@ struct SentRequest {
   bool acknowledged = false;  // A response promised that it changed something.
   // Deliveries to a peer that did not have the request's idempotency marker.
   std::size_t fresh_deliveries = 0;
-  std::set<crdt::RequestId> predecessors{};  // Each of those peers had already applied these.
+  // Each of those peers had already applied these requests to these documents.
+  std::set<std::pair<crdt::RequestId, std::string>> predecessors{};
 };
 
 struct StoredIncident {

@@ -71,7 +71,7 @@ class RecordChecker {
                                          const StoredIncident& incident) const {
     const SentRequest& request = evidence_.requests.at(activity.request);
     const bool knew = std::ranges::any_of(incident.handlings, [&](const Activity& one) {
-      return request.predecessors.contains(one.request);
+      return request.predecessors.contains({one.request, incident.key});
     });
     return knew && std::ranges::all_of(incident.handlings, [&](const Activity& one) {
              return find_event(one, EventType::kDeclared) == nullptr ||

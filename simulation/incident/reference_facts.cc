@@ -190,6 +190,7 @@ class ReferenceWalk {
                       resolved_.value_or(std::numeric_limits<std::int64_t>::max()));
     if (derives_ && phase_ != "resolved") {
       ReferenceEvent ended = event_at("phase.ended", time);
+      ended.fields["phase"] = phase_;  // Also if a correction puts it before the declaration.
       ended.measures["duration"] = time - phase_began_;
       ended.derived = true;
       facts_.events.push_back(std::move(ended));

@@ -171,7 +171,7 @@ void IncidentWorkload::note_delivery(const crdt::RequestId& id, NodeIndex node) 
   SentRequest& request = observed_.requests.at(id);
   const bool new_channel = has_text(request.step.text, "declare --");
   const auto own = slack::incident::ChannelId::placeholder(slack_.setup().team, id);
-  std::set<crdt::RequestId> applied;
+  decltype(request.predecessors) applied;
   for (const std::string& key : keys_) {
     const auto document =
         cluster_.running(node) ? stored_document(cluster_.store(node), key) : std::nullopt;
@@ -180,7 +180,7 @@ void IncidentWorkload::note_delivery(const crdt::RequestId& id, NodeIndex node) 
     keys_.insert(incident.numbered(incident.number() + 1).incident_key());
     if (crdt::is_handled(*document, id) && (!new_channel || key == own.incident_key())) return;
     for (const auto& [other, sent] : observed_.requests) {
-      if (crdt::is_handled(*document, other)) applied.insert(other);
+      if (crdt::is_handled(*document, other)) applied.emplace(other, key);
     }
   }
   if (request.fresh_deliveries++ == 0) request.predecessors = applied;

@@ -4,9 +4,9 @@
 #include <string_view>
 
 #include "crdt/repository/repository.h"
+#include "slack/incident/change/purge.h"
 #include "slack/incident/links/links.h"
 #include "slack/incident/links/series.h"
-#include "slack/incident/model/purge.h"
 #include "slack/incident/settings/store.h"
 #include "slack/oncall/review.h"
 

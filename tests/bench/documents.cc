@@ -3,7 +3,7 @@
 #include "crdt/document/edit.h"
 #include "crdt/types/handled_set.h"
 #include "node/bench/load/channel.h"
-#include "slack/incident/model/purge.h"
+#include "slack/incident/change/purge.h"
 #include "slack/incident/model/tasks.h"
 #include "tests/bench/stopwatch.h"
 

@@ -97,7 +97,8 @@ BoardRecord read_board_record(const crdt::Document& document) {
   const crdt::Leaf* pinned = kPinned.winner(document);
   if (pinned != nullptr) record.pinned = pinned->value;
   if (const crdt::Leaf* invited = kInvited.winner(document)) record.invited = written_at(*invited);
-  record.superseded = kSuperseded.winner(document) != nullptr;
+  if (const crdt::Leaf* unpinned = kSuperseded.winner(document))
+    record.superseded = unpinned->value;
   return record;
 }
 
@@ -122,6 +123,7 @@ void note_gone(crdt::Edit& edit, std::string_view ts) {
 
 void note_unpinned(crdt::Edit& edit, std::string_view ts) {
   kToUnpin.remove(edit, ts);
+  if (kSuperseded.winner(edit.document()) != nullptr) kSuperseded.write(edit, std::string(ts));
   const crdt::Leaf* pinned = kPinned.winner(edit.document());
   if (pinned != nullptr && pinned->value == ts) kPinned.clear(edit);
 }

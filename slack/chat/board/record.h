@@ -9,7 +9,8 @@
 //   b/shown            register: what the board shows
 //   b/pinned           register: the board that was pinned
 //   b/invited          register: rewritten whenever the app joins the channel
-//   b/superseded       register: present once the channel's next incident has a board
+//   b/superseded       register: present once the channel's next incident has a board. Its value is
+//                      the board that has been unpinned since.
 //   b/failed/<method>  register: why the last call of the method failed
 //
 // All sets are add-wins. Release 0.1.0 uses posted, intent, shown and pinned, and ignores the rest.
@@ -61,7 +62,7 @@ struct BoardRecord {
   std::string pinned;
   crdt::WallTime invited;  // When the app last joined the channel, or the epoch.
   std::map<std::string, BoardFailure, std::less<>> failures;  // By Web API method.
-  bool superseded = false;
+  std::optional<std::string> superseded;
 };
 
 // Skips malformed entries.

@@ -71,9 +71,11 @@ std::vector<BoardStep> pending_steps(const BoardRecord& record, const BoardGoal&
   if (!record.posted.empty() && !goal.obsolete) {
     const std::string& board = record.posted.front();
     if (!is_current(record, goal)) steps.push_back({Kind::kDraw, board});
-    // Slack allows 100 pins in a channel.
     const bool pinned = record.pinned == board;
-    if (pinned == record.superseded) steps.push_back({pinned ? Kind::kUnpin : Kind::kPin, board});
+    if (!record.superseded && !pinned) steps.push_back({Kind::kPin, board});
+    // Slack allows 100 pins in a channel. A pin whose response was lost is not in the record.
+    if (record.superseded && (pinned || record.superseded != board))
+      steps.push_back({Kind::kUnpin, board});
   }
   std::erase_if(steps, [&](const BoardStep& step) { return is_abandoned(step, record, goal); });
   if (!steps.empty() && should_join(record, goal)) steps.insert(steps.begin(), {Kind::kJoin});

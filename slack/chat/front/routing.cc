@@ -23,11 +23,9 @@ bool declares_here(const Command& command) {
 IncidentRouter::IncidentRouter(Services& services, const SlashCommand& sender)
     : services_(services),
       sender_(sender),
-      stored_(series_of(services.context,
+      series_(series_of(services.context,
                         find_incident(services.context, sender.tenant(), sender.channel_id))),
-      series_(stored_) {
-  drop_withdrawn(services.context, series_);
-}
+      current_(current_position(services.context, series_)) {}
 
 // A corrupt document reads as empty. The replica refuses a request for it.
 const crdt::Document& IncidentRouter::document_at(std::size_t position) const {
@@ -39,11 +37,12 @@ const crdt::Document& IncidentRouter::document_at(std::size_t position) const {
 // A request that is late, or is delivered again, must not change an incident that began since.
 std::size_t IncidentRouter::position_when_sent() const {
   constexpr std::chrono::microseconds kMarkersLast(crdt::kHandledMicros);
-  std::size_t position = series_.size() - 1;
+  std::size_t position = current_;
   if (crdt::planted(crdt::Bug::kRetryReachesNextIncident)) return position;
-  for (std::size_t at = position; at > 0; --at) {
+  for (std::size_t at = series_.size() - 1; at > 0; --at) {
     const crdt::Document& document = document_at(at);
     if (crdt::is_handled(document, sender_.id)) return at;
+    if (at > current_) continue;
     const crdt::WallTime declared_at = read_incident(document, series_[at]).declared_at;
     if (declared_at + kMarkersLast < sender_.signed_at) return position;
     if (at == position && unix_seconds(sender_.signed_at) < unix_seconds(declared_at)) --position;
@@ -59,8 +58,8 @@ bool IncidentRouter::can_be_followed(std::size_t position) const {
 }
 
 ChannelId IncidentRouter::numbered(std::uint32_t number) const {
-  const auto found = std::ranges::find(stored_, number, &ChannelId::number);
-  return found == stored_.end() ? current() : *found;
+  const auto found = std::ranges::find(series_, number, &ChannelId::number);
+  return found == series_.end() ? current() : *found;
 }
 
 ChannelId IncidentRouter::for_text(std::string_view text, Source source) const {

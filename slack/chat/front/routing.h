@@ -16,7 +16,7 @@ class IncidentRouter {
   // The sender must outlive the router. REQUIRES a sender with a channel.
   IncidentRouter(Services& services, const SlashCommand& sender);
 
-  [[nodiscard]] const ChannelId& current() const { return series_.back(); }
+  [[nodiscard]] const ChannelId& current() const { return series_[current_]; }
   // Returns current() if this peer does not have the incident.
   [[nodiscard]] ChannelId numbered(std::uint32_t number) const;
 
@@ -32,8 +32,8 @@ class IncidentRouter {
 
   Services& services_;
   const SlashCommand& sender_;
-  std::vector<ChannelId> stored_;
-  std::vector<ChannelId> series_;  // Without the withdrawn incidents at its end.
+  std::vector<ChannelId> series_;
+  std::size_t current_;  // Its position in the series.
 };
 
 }  // namespace slack::chat

@@ -51,7 +51,7 @@ struct Vocabulary {
 
 inline constexpr std::string_view kNoPreviousIncident = "This channel has no earlier incident.";
 
-// If the text is meant for the channel's previous incident, returns the command, which may be empty.
+// If the text is meant for the previous incident, returns its command, which may be empty.
 [[nodiscard]] std::optional<std::string> after_previous(std::string_view text);
 
 }  // namespace slack::incident

@@ -96,6 +96,10 @@ class Guesser {
 
   [[nodiscard]] bool negates() const { return std::ranges::any_of(tokens_, is_negation); }
 
+  [[nodiscard]] bool names_on_call() const {
+    return has("on-call oncall") || (has("on") && has("call"));
+  }
+
   // The first user who is named, or else the sender if the sentence is in the first person.
   [[nodiscard]] std::optional<std::string> person() const {
     const auto user = std::ranges::find(tokens_, Kind::kUser, &Token::kind);
@@ -311,8 +315,10 @@ class Guesser {
         tokens_.size() > 3 && is(tokens_[0], "log record") && is(tokens_[1], "that");
     if (records || (writes && is_about("note timeline")))
       guesses_.emplace_back(Note{std::nullopt, text});
-    if (is(tokens_[0], "page wake escalate") && has("on-call oncall"))
+    // A task in place of a page would wake nobody.
+    if (is(tokens_[0], "page wake escalate") && (names_on_call() || is_about("this it")))
       guesses_.emplace_back(Help{"page"});
+    if (is(tokens_[0], "stop") && is_about("paging pages")) guesses_.emplace_back(Acknowledge{});
     const bool renames = is(tokens_[0], "rename retitle") && tokens_.size() > 1;
     const Tokens title = skip(tokens_.subspan(1), "this it incident to");
     if (renames && !title.empty() &&

@@ -15,14 +15,15 @@ std::vector<ChannelId> series_of(FeatureContext& context, const ChannelId& id) {
   return series;
 }
 
-void drop_withdrawn(FeatureContext& context, std::vector<ChannelId>& series) {
-  for (; series.size() > 1; series.pop_back()) {
-    const auto document = context.document(series.back().incident_key());
-    if (!document || read_field(**document, FieldId{FieldKind::kDeclared}.path()).value() != kOff) {
-      return;
-    }
-    if (!std::ranges::all_of(read_tasks(**document).tasks, &Task::removed)) return;
+std::size_t current_position(FeatureContext& context, const std::vector<ChannelId>& series) {
+  for (std::size_t position = series.size() - 1; position > 0; --position) {
+    const auto document = context.document(series[position].incident_key());
+    const bool withdrawn =
+        document && read_field(**document, FieldId{FieldKind::kDeclared}.path()).value() == kOff;
+    if (!withdrawn || !std::ranges::all_of(read_tasks(**document).tasks, &Task::removed))
+      return position;
   }
+  return 0;
 }
 
 }  // namespace slack::incident

@@ -27,8 +27,9 @@ inline constexpr std::size_t kSeriesLengthMax = 100'000;
 // peer has, in order. Leaves document pointers valid.
 [[nodiscard]] std::vector<ChannelId> series_of(FeatureContext& context, const ChannelId& id);
 
-// Removes the last incidents while they have been withdrawn and have no tasks. What is then last is
-// the channel's current incident. Invalidates document pointers.
-void drop_withdrawn(FeatureContext& context, std::vector<ChannelId>& series);
+// Returns the position of the channel's current incident: the last that has not been withdrawn, or
+// that has tasks. Invalidates document pointers.
+[[nodiscard]] std::size_t current_position(FeatureContext& context,
+                                           const std::vector<ChannelId>& series);
 
 }  // namespace slack::incident

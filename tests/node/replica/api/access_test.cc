@@ -99,6 +99,8 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"DELETE /api/v1/incidents/{}/{}/tasks/{}", "so"},
     {"GET /api/v1/incidents/{}/{}/timeline", "rso"},
     {"POST /api/v1/incidents/{}/{}/timeline", "so"},
+    {"PATCH /api/v1/incidents/{}/{}/timeline/{}", "so"},
+    {"DELETE /api/v1/incidents/{}/{}/timeline/{}", "so"},
     {"POST /api/v1/incidents/{}/{}/updates", "so"}};
 
 // Returns the method and an ApiTeam path for a route, with an incident's id in its place.

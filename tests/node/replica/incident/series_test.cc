@@ -124,7 +124,10 @@ TEST_F(NextIncident, IsNotChangedByARequestFromBeforeItBegan) {
 
 TEST_F(NextIncident, CanBeWithdrawnAndDeclaredFromAForm) {
   team.ir("declare Search is slow");
-  team.ir("undo");
+  const std::string undo = team.slack.client().command(team.now(), "U1", "/ir undo");
+  team.act(undo);
+  team.act(undo, 1);
+  EXPECT_EQ(first()["state"], "resolved");
   EXPECT_THAT(team.ir("status"), HasSubstr("Checkout is down"));
   const std::string reply = team.ir("add restart the index");
   EXPECT_THAT(reply, HasSubstr("is resolved, so new tasks are follow-ups"));

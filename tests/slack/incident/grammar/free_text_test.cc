@@ -111,6 +111,9 @@ TEST(FreeTextRules, RunClearNewsAndOfferTheLikelyCommandOtherwise) {
                   {"@Muster looking at 1 now", "? take 1"},
                   {"@Muster roll back api is done", "? done 3"},
                   {"/ir done page the vendor", "? done 2"},
+                  {"@Muster please wake up whoever's on call for the database", "? help page"},
+                  {"@Muster escalate this, nobody is answering", "? help page"},
+                  {"@Muster stop paging me, I'm here", "? ack"},
                   {"@Muster stop reminding us", "? snooze"},
                   {"@Muster oops, undo that", "? undo"}});
 }

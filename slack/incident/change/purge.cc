@@ -1,4 +1,4 @@
-#include "slack/incident/model/purge.h"
+#include "slack/incident/change/purge.h"
 
 #include <algorithm>
 #include <optional>

@@ -1,6 +1,6 @@
 // Purged tasks are gone for good: no half of one comes back, no number is given twice, and hardly
 // a byte is left.
-#include "slack/incident/model/purge.h"
+#include "slack/incident/change/purge.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
