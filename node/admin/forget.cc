@@ -16,6 +16,7 @@
 #include "node/state/records.h"
 #include "node/state/retention.h"
 #include "slack/features.h"
+#include "slack/incident/vocabulary/channel_key.h"
 #include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
 
@@ -23,6 +24,7 @@ namespace node {
 namespace {
 
 using crdt::WallTime;
+using slack::incident::ChannelId;
 
 std::int64_t seconds_of(WallTime time) {
   return std::chrono::floor<std::chrono::seconds>(time.time_since_epoch()).count();
@@ -37,20 +39,28 @@ crdt::Edit edit_of(AdminContext& context, const AdminRequest& request, const std
           context.repository.previous_context(key)};
 }
 
-// "channel/T1/C1", or nothing where `name` is not "T1/C1".
-std::optional<std::string> checked_channel_key(const std::string& name) {
-  const std::size_t slash = name.find('/');
+struct PurgeTarget {
+  std::string name;  // "T1/C1", or "T1/C1~2" for one incident.
+  std::string key;   // Of its document.
+  bool explicit_scope = false;
+};
+
+// Reads "T1/C1", which may be followed by "~all" or by an incident's number.
+std::optional<PurgeTarget> read_purge_target(const std::string& text) {
   const auto is_id = [](std::string_view id) {
     return !id.empty() && std::all_of(id.begin(), id.end(), [](char c) {
       return slack::is_letter(c) || slack::is_digit(c);
     });
   };
-  if (slash == std::string::npos) return std::nullopt;
-  const std::string_view text = name;
-  if (!is_id(text.substr(0, slash)) || !is_id(text.substr(slash + 1))) return std::nullopt;
-  std::string key = "channel/" + name;
-  if (key.size() > crdt::keyspace::kDocumentKeyBytesMax) return std::nullopt;
-  return key;
+  const auto id = ChannelId::from_name(text);
+  if (!id) return std::nullopt;
+  const ChannelId first = id->numbered(1);
+  if (!is_id(first.installation) || !is_id(first.channel)) return std::nullopt;
+  const std::string scope = id->channel.substr(first.channel.size());
+  if (scope.empty() || scope == "~all")
+    return PurgeTarget{first.name(), first.incident_key(), !scope.empty()};
+  if (id->number() == 0 || scope != '~' + std::to_string(id->number())) return std::nullopt;
+  return PurgeTarget{text, id->numbered(id->number()).incident_key(), true};
 }
 
 // What is younger than now is nobody's, by more than clocks and stamps differ.
@@ -137,17 +147,20 @@ crdt::Result<Forgetting> forget_channel(AdminContext& context, const AdminReques
   Forgetting forgetting;
   forgetting.change.emplace().deltas.push_back(
       {std::string(crdt::kHorizonKey), std::move(*horizon)});
-  std::size_t tasks = 0;
+  std::map<std::uint32_t, std::size_t> tasks_by_incident;
   WallTime latest;
   for (const auto& [key, before] : cutoffs) {
     const auto document = context.repository.document(key);
     if (!document) return document.error();
     crdt::Edit edit = edit_of(context, request, key, **document, "");
     // A merged document's tasks are also in the one that it was merged into.
-    tasks = std::max(tasks, slack::app_hooks().purge_rule(key)->purge(edit, before));
+    std::size_t& count = tasks_by_incident[slack::incident::incident_number_in(key)];
+    count = std::max(count, slack::app_hooks().purge_rule(key)->purge(edit, before));
     latest = std::max(latest, before);
     if (!edit.empty()) forgetting.change->deltas.push_back({key, edit.finish()});
   }
+  std::size_t tasks = 0;
+  for (const auto& [number, count] : tasks_by_incident) tasks += count;
   forgetting.said = {{"channel", channel_key}, {"before", seconds_of(latest)}, {"tasks", tasks}};
   forgetting.audit = {
       "forget.channel", text_in(request.body, "channel"), {{"tasks", std::to_string(tasks)}}};
@@ -201,17 +214,27 @@ void serve_before(AdminContext& context, const AdminRequest& request) {
 
 void serve_channel(AdminContext& context, const AdminRequest& request) {
   const auto& asked = request.body["channel"];
-  const auto key = asked.is_string() ? checked_channel_key(asked.get<std::string>()) : std::nullopt;
-  if (!key) {
+  const auto target =
+      asked.is_string() ? read_purge_target(asked.get<std::string>()) : std::nullopt;
+  if (!target) {
     return refuse(context, request, 400,
                   "\"channel\" must be a workspace id, a slash and a channel id, as in "
                   "\"T024BE7LD/C061EG9T2\"");
   }
-  const auto cutoffs = cutoffs_of(context, asked.get<std::string>());
+  const auto cutoffs = cutoffs_of(context, target->name);
   if (!cutoffs) return refuse(context, request, 503, cutoffs.error().message);
+  const auto is_later = [](const auto& cutoff) {
+    return slack::incident::incident_number_in(cutoff.first) > 1;
+  };
+  if (!target->explicit_scope && std::ranges::any_of(*cutoffs, is_later)) {
+    return refuse(context, request, 409,
+                  "this channel has had several incidents, so nothing was purged; give " +
+                      target->name + "~1 for the first, the id of a later one, or " + target->name +
+                      "~all for all of them");
+  }
   const auto& forgotten = context.repository.horizon().documents();
-  if (cutoffs->empty() && forgotten.contains(*key)) {
-    return forget(context, request, told_again(context, *key));
+  if (cutoffs->empty() && forgotten.contains(target->key)) {
+    return forget(context, request, told_again(context, target->key));
   }
   if (cutoffs->empty()) {
     return refuse(context, request, 404,
@@ -219,7 +242,7 @@ void serve_channel(AdminContext& context, const AdminRequest& request) {
                       "; nothing was changed. The workspace and channel ids are in the channel's "
                       "URL in Slack");
   }
-  forget(context, request, forget_channel(context, request, *key, *cutoffs));
+  forget(context, request, forget_channel(context, request, target->key, *cutoffs));
 }
 
 }  // namespace

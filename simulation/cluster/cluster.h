@@ -62,6 +62,7 @@ class Cluster final : private NetworkUser {
   ~Cluster() override;
 
   [[nodiscard]] std::size_t size() const { return nodes_.size(); }
+  [[nodiscard]] bool has_operators() const { return options_.members > 0; }
   [[nodiscard]] bool sparse() const { return options_.sparse(); }
   [[nodiscard]] Network& network() { return network_; }
   [[nodiscard]] const Network& network() const { return network_; }

@@ -60,7 +60,8 @@ class RecordChecker {
       const SentRequest& request = evidence_.requests.at(activity.request);
       const std::string& text = request.step.text;
       const bool typed = text.starts_with("/ir ") || text.starts_with("@app ");
-      if (typed && !has_text(text, " previous ") && follows_declaration(activity, later)) {
+      const bool may_reach_back = has_text(text, " previous ") || text.ends_with(" undo");
+      if (typed && !may_reach_back && follows_declaration(activity, later)) {
         fail("a command changes its channel's current incident", text + " in " + earlier.key);
       }
     }

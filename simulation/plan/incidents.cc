@@ -18,7 +18,8 @@ constexpr std::string_view kTaskUpdates =
 constexpr std::string_view kDeclaration =
     "incident.renamed incident.severity_changed incident.lead_changed playbook.applied task.added "
     "task.assigned task.restored";
-constexpr std::string_view kPhaseChanges = "incident.phase_changed incident.reopened update.posted";
+constexpr std::string_view kPhaseChanges =
+    "incident.phase_changed incident.reopened incident.marked update.posted";
 constexpr std::string_view kResolution =
     "incident.resolved followup.created incident.resolution_corrected";
 constexpr IncidentVerb kUndo{"undo", ""};
@@ -58,7 +59,7 @@ constexpr IncidentVerb kIncidentVerbs[] = {
     {"status monitoring news {key}", kPhaseChanges},
     {"update: news {key}", "update.posted", 2},
     {"resolve", kResolution, 4},
-    {"reopen", "incident.reopened", 2},
+    {"reopen", "incident.reopened incident.marked", 2},
     {"started 9m ago", "incident.start_corrected"},
     {"started yesterday 9:00", "incident.start_corrected"},
     {"detected 5m ago", "incident.detection_corrected"},

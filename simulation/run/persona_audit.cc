@@ -12,6 +12,10 @@ constexpr Duration kAuditPoll = 10s;
 constexpr Duration kAuditStable = ApiNetwork::kDoneWithin;
 // Slack retries an event for six minutes. A lost one then takes a sweep and a few backoffs.
 constexpr Duration kAuditStageMax = 15min;
+// A disconnection waits this long for an unreachable member. One stays for good if its machine was
+// reused and the only store that held its removal was lost.
+constexpr Duration kAbsentMemberWait = 1h;
+constexpr const char* kDisconnectionEnds = "every disconnection ends";
 
 }  // namespace
 
@@ -54,7 +58,8 @@ void PersonaAudit::settle(const char* property) {
     if (!failure) failure = inspect_store();
     if (!failure) break;
     failure->at = last_wrong = scheduler_.now();
-    if (last_wrong > deadline) verdict_.fail(*failure);
+    const bool may_wait = cluster_.has_operators() && failure->property == kDisconnectionEnds;
+    if (last_wrong > deadline + (may_wait ? kAbsentMemberWait : 0s)) verdict_.fail(*failure);
   }
   for (NodeIndex node = 0; node < cluster_.size(); ++node) check_disk(node);
 }
@@ -86,7 +91,7 @@ std::optional<Failure> PersonaAudit::inspect_user(const std::string& id, const c
   const bool waits = user.state == "pending" || user.state == "disconnecting";
   if (waits && member.token_lost && !reconnected_) return std::nullopt;
   if (user.state == "disconnecting" || (all_disconnected_ && !user.state.empty())) {
-    return Failure{"liveness", "every disconnection ends", "is " + user.state};
+    return Failure{"liveness", kDisconnectionEnds, "is " + user.state};
   }
   for (const auto& [emoji, pair] : user.pairs) {
     if (pair.picture_state != "fetching") continue;

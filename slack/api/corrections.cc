@@ -20,7 +20,7 @@ std::optional<SetMark> mark_in(const Inputs& in) {
     return SetMark{MarkKind::kDuplicate, *original};
   }
   if (kind == kDuplicate) in["duplicate_of"].fail("is required for a duplicate");
-  if (!in.has("mark")) return std::nullopt;
+  if (!in.has("mark") && !in.has("duplicate_of")) return std::nullopt;
   return SetMark{!kind            ? MarkKind::kReal
                  : kind == kDrill ? MarkKind::kDrill
                                   : MarkKind::kFalseAlarm};
@@ -55,6 +55,8 @@ std::function<void(Draft&)> read_corrections(const Inputs& in) {
     const std::string key = std::string(kKeyTimeNames[static_cast<std::size_t>(which)]) + "_at";
     if (in.has(key.c_str())) times.emplace_back(which, Inputs::time(in[key]));
   }
+  if (in["resolved_at"].present() && Inputs::phase(in["phase"]).value_or("resolved") != kResolved)
+    in["phase"].fail("must be \"resolved\" or absent, because resolved_at is set");
   return [times, mark = mark_in(in)](Draft& draft) {
     for (const auto& [which, time] : times) set_key_time(draft, which, time);
     if (mark) set_mark(draft, *mark);

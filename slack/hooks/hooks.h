@@ -114,6 +114,7 @@ struct ConfigSection {
 struct PurgeRule {
   std::string_view key_prefix;
   // Returns the keys of the channel's documents. They start with `key_prefix`, and need not exist.
+  // A channel such as "C1~2" selects one of its incidents.
   crdt::Result<std::vector<std::string>> (*documents)(crdt::Repository&,
                                                       const std::string& installation,
                                                       const std::string& channel) = nullptr;

@@ -13,18 +13,21 @@
 namespace slack::incident {
 namespace {
 
-// A channel has several incidents after a merge, and one under another name if its id has changed
-// or Muster has created it.
+// A channel has several first incidents after a merge, and one under another name if its id has
+// changed or Muster has created it. `name` ends with a number for one incident of the channel.
 crdt::Result<std::vector<std::string>> incident_keys_of(crdt::Repository& repository,
                                                         const std::string& installation,
-                                                        const std::string& channel) {
-  const auto links = repository.copy_of(std::string(kLinkKeyPrefix) + channel);
+                                                        const std::string& name) {
+  const ChannelId asked{installation, name};
+  const ChannelId channel = asked.numbered(1);
+  const auto links = repository.copy_of(std::string(kLinkKeyPrefix) + channel.channel);
   if (!links) return links.error();
   std::vector<ChannelId> firsts = linked_incidents(*links, {installation});
-  firsts.insert(firsts.begin(), {installation, channel});
+  firsts.insert(firsts.begin(), channel);
   std::vector<std::string> keys;
   for (const ChannelId& id : firsts) {
-    keys.push_back(id.incident_key());
+    keys.push_back(id.numbered(asked.number()).incident_key());
+    if (asked != channel) continue;
     const auto later = repository.document_keys(series_key_prefix(id), {}, kSeriesLengthMax);
     keys.insert(keys.end(), later.begin(), later.end());
   }

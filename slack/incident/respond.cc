@@ -11,9 +11,17 @@
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/reports.h"
 #include "slack/incident/view/settings_report.h"
+#include "slack/incident/view/task_lines.h"
 
 namespace slack::incident {
 namespace {
+
+MessageBuilder begin_reply(const crdt::Document& document, const Situation& situation) {
+  MessageBuilder out;
+  if (situation.superseded)
+    out.line(earlier_incident_heading(read_incident(document, situation.id)));
+  return out;
+}
 
 Message finish_reply(MessageBuilder& out, const Situation& situation) {
   if (situation.split) {
@@ -103,7 +111,7 @@ Outcome change_outcome(const SlashCommand& sender, const Situation& situation, c
     write(draft);
     check_key_times(draft);
   }
-  MessageBuilder out;
+  MessageBuilder out = begin_reply(edit.document(), situation);
   write_result(out, draft);
   Outcome outcome{.reply = finish_reply(out, situation), .verb = verb};
   if (!draft.changed()) return outcome;
@@ -124,7 +132,7 @@ Outcome command_outcome(const SlashCommand& sender, const Situation& situation, 
   // A retry can read differently from its original, which may have added the task that it names.
   if (!crdt::is_handled(edit.document(), edit.stamp().request)) {
     Draft reader(edit, situation);
-    MessageBuilder out;
+    MessageBuilder out = begin_reply(edit.document(), situation);
     if (write_answer(out, reader, commands.front(), sender)) {
       if (reader.refusal()) write_result(out, reader);
       return {.reply = finish_reply(out, situation), .verb = verb};

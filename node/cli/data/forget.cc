@@ -29,7 +29,8 @@ constexpr const char* kForgetHelp =
     R"(--before purges timeline events and stored replies in all channels. Tasks are kept. The last
 25 hours cannot be purged this way.
 --channel purges the tasks, events and replies that one channel has now. If this peer has had no
-request from Slack for ten minutes, the purge ends at the newest data that this peer has.
+request from Slack for ten minutes, the purge ends at the newest data that this peer has. If the
+channel has had several incidents, add ~1, ~2 and so on for one of them, or ~all.
 
 A peer hides purged data at once and deletes its rows within a day. The bytes stay in the store's
 files until they are overwritten. An unreachable peer purges the data when it reconnects. Purged
@@ -70,7 +71,7 @@ void print(const nlohmann::json& answer, const ForgetOptions& options) {
   const auto tasks = answer.find("tasks");
   if (tasks != answer.end()) {
     std::cout << "Purged " << plural(tasks->get<std::uint64_t>(), "task")
-              << " and all events and replies of the channel.\n";
+              << " and all events and replies of " << options.channel << ".\n";
   } else {
     std::cout << "Purged all events and replies before that day.\n";
   }

@@ -149,7 +149,9 @@ std::string_view ChannelBoard::finish(FeatureContext& context, const ApiOutcome&
   if (call.step.kind == StepKind::kJoin && outcome.transient()) return call.step.method();
   if (!done) report_absence(context, call.step, outcome);
   if (done && (posts || call.step.kind == StepKind::kJoin)) clear_absence(context, id_);
-  if (done && call.step.kind == StepKind::kPin && id_.number() > 1) {
+  // After an outage, a board can be superseded before it has ever been pinned.
+  const bool pins = call.step.kind == StepKind::kPin || call.step.kind == StepKind::kUnpin;
+  if (done && pins && id_.number() > 1) {
     context.update(id_.numbered(id_.number() - 1).board_key(), context.slack_time(),
                    note_superseded);
   }

@@ -110,7 +110,10 @@ void end_updating(crdt::Edit& edit, std::string_view id) { kUpdating.remove(edit
 void note_to_unpin(crdt::Edit& edit, std::string_view ts) { kToUnpin.add(edit, ts); }
 void note_shown(crdt::Edit& edit, const Shown& shown) { kShown.write(edit, encode(shown)); }
 void note_pinned(crdt::Edit& edit, std::string_view ts) { kPinned.write(edit, std::string(ts)); }
-void note_superseded(crdt::Edit& edit) { kSuperseded.write(edit, ""); }
+
+void note_superseded(crdt::Edit& edit) {
+  if (kSuperseded.winner(edit.document()) == nullptr) kSuperseded.write(edit, "");
+}
 
 void note_retired(crdt::Edit& edit, std::string_view ts) {
   kPosted.remove(edit, ts);

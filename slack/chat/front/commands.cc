@@ -10,6 +10,7 @@
 #include "slack/incident/links/series.h"
 #include "slack/incident/on_call_command.h"
 #include "slack/incident/respond.h"
+#include "slack/incident/view/phrases.h"
 #include "slack/incident/view/settings_report.h"
 
 namespace slack::chat {
@@ -49,7 +50,11 @@ Outcome run_text(Session& session, std::string_view text, Source source, bool qu
   // IncidentRouter has chosen the previous incident, if there is one.
   const auto earlier = source == Source::kProgram ? std::nullopt : after_previous(text);
   if (earlier && series_of(session.context(), situation.id).back() == situation.id)
-    return reply_with(std::string(kNoPreviousIncident));
+    return reply_with("This channel has no earlier incident.");
+  if (earlier && after_previous(*earlier)) {
+    return reply_with("To go further back, type " + typed(sender.command, kPreviousWord) +
+                      " and press *Previous incident*.");
+  }
   const std::vector<Command> commands = parse(earlier ? *earlier : text, vocabulary);
   const Command& first = commands.front();
   // Everyone in the channel could read the answer to a query.

@@ -81,7 +81,9 @@ void Exporter::upload(const JobPtr& job, const std::string& conversation) {
   if (!content) return fail(*job, content.error().message);
   const std::string& installation = job->request.installation;
   const std::string& name = job->names[job->channel];
+  const std::uint32_t number = job->request.id.number();
   const std::string file = "postmortem-" + (name.empty() ? job->channel : name) +
+                           (number > 1 ? '-' + std::to_string(number) : "") +
                            (job->request.format == ExportFormat::kJson ? ".json" : ".md");
   const auto share = [this, job, conversation, file](const std::string& file_id) {
     const nlohmann::json files = nlohmann::json::array({{{"id", file_id}, {"title", file}}});

@@ -24,9 +24,11 @@ Outcome list_follow_ups(Session& session) {
     const auto document = session.context().copy_of(id.incident_key());
     if (!document) continue;
     const Incident incident = read_incident(*document, id);
-    const TaskList list = incident.resolved() ? read_tasks(*document) : TaskList();
+    const TaskList list = incident.resolved() || is_superseded(session.context(), id)
+                              ? read_tasks(*document)
+                              : TaskList();
     std::string heading =
-        incident_headline(incident, settings) + " · " + local_time(incident.resolved_at) + '\n';
+        incident_headline(incident, settings) + " · " + local_time(incident.started_at) + '\n';
     for (const Task& task : list.tasks) {
       if (!task.open(settings.statuses)) continue;
       if (hidden > 0 || !out.line(std::exchange(heading, "") + task_line(task, settings))) {
@@ -45,6 +47,8 @@ Outcome list_follow_ups(Session& session) {
     out.buttons({offer_command("Show the current tasks", "list")});
   }
   if (hidden > 0) out.last_line("… and " + std::to_string(hidden) + " more in the console.");
+  if (shown > 0 && session.situation().id.number() > 1)
+    out.footer("Use these buttons. A number that you type means a task of the current incident.");
   if (!series.empty()) {
     out.footer("This covers the last " + count_of(kFollowUpIncidentsMax, "incident") + '.');
   }

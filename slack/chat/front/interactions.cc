@@ -28,7 +28,7 @@ std::optional<Press> press_of(const ButtonPress& press) {
       seen->task.size() > kSlackIdCharsMax) {
     return std::nullopt;
   }
-  Press read{RunText{value}, {}, ChannelId{{}, press.action_id}.number()};
+  Press read{RunText{value}, {}, incident_number_in(press.action_id)};
   if (value.starts_with("done ")) {
     read.action = SetField{{FieldKind::kStatus, seen->task}, std::string(kDone), seen->status};
   } else if (value.starts_with("take ")) {
@@ -68,12 +68,14 @@ Outcome act_on_press(Session& session, const Press& press) {
 
 // A button in a DM outlives its user's membership.
 bool has_lost_access(Session& session) {
-  const ChannelId& id = session.situation().id;
+  ChannelId id = session.situation().id;
+  // An incident that is about to be declared has no members yet.
+  if (id.number() > 1 && session.document().empty()) id = id.numbered(id.number() - 1);
   const std::string& user = session.sender().user_id;
+  const auto document = session.context().copy_of(id.incident_key());
   const auto notices = session.context().copy_of(id.notice_key());
-  const crdt::Document& document = session.document();
-  return document.winner(left_path(user)) != nullptr ||
-         (notices && is_shut_out(document, read_incident(document, id), *notices, user));
+  return !document || document->winner(left_path(user)) != nullptr ||
+         (notices && is_shut_out(*document, read_incident(*document, id), *notices, user));
 }
 
 // App Home has no place for an ephemeral message.

@@ -5,6 +5,7 @@
 #include "crdt/base/planted.h"
 #include "crdt/types/handled_set.h"
 #include "slack/chat/notify/message_fetcher.h"
+#include "slack/incident/change/undo.h"
 #include "slack/incident/links/series.h"
 #include "slack/incident/model/messages.h"
 #include "slack/incident/respond.h"
@@ -50,6 +51,26 @@ std::size_t IncidentRouter::position_when_sent() const {
   return position > 0 && crdt::is_handled(document_at(0), sender_.id) ? 0 : position;
 }
 
+// `previous` and the buttons of old boards change earlier incidents, and `undo` must find that.
+std::size_t IncidentRouter::position_of_latest_change(std::size_t current) const {
+  constexpr std::size_t kSearchedMax = 200;
+  std::size_t found = current;
+  crdt::WallTime found_time;
+  for (std::size_t back = 0; back <= std::min(current, kSearchedMax); ++back) {
+    const std::size_t at = current - back;
+    const auto history =
+        load_history(services_.context, series_[at], at == 0 ? document_at(0) : crdt::Document(),
+                     sender_.signed_at - kUndoWindow);
+    if (!history) return at;  // The request is refused there.
+    if (std::ranges::count(*history, sender_.id, &Activity::request) > 0) return at;
+    const Activity* latest = latest_reversible(*history, sender_.user_id, sender_.signed_at);
+    if (latest == nullptr || latest->time <= found_time) continue;
+    found = at;
+    found_time = latest->time;
+  }
+  return found;
+}
+
 bool IncidentRouter::can_be_followed(std::size_t position) const {
   const crdt::Document& document = document_at(position);
   return read_incident(document, series_[position]).resolved() &&
@@ -65,16 +86,18 @@ ChannelId IncidentRouter::numbered(std::uint32_t number) const {
 ChannelId IncidentRouter::for_text(std::string_view text, Source source) const {
   const std::size_t position = position_when_sent();
   const ChannelId& id = series_[position];
-  if (source != Source::kProgram && position > 0 && after_previous(text)) {
-    const bool handled = crdt::is_handled(document_at(position), sender_.id);
-    return handled ? id : series_[position - 1];
-  }
-  if (!can_be_followed(position)) return id;
+  if (crdt::is_handled(document_at(position), sender_.id)) return id;
+  if (source != Source::kProgram && position > 0 && after_previous(text))
+    return series_[position - 1];
+  const bool followable = can_be_followed(position);
+  if (!followable && position == 0) return id;
   const crdt::Document empty;
   Vocabulary vocabulary =
       vocabulary_of(sender_, services_.shared.settings.get(services_.context), empty);
   vocabulary.source = source;
-  return declares_here(parse(text, vocabulary).front()) ? id.numbered(id.number() + 1) : id;
+  const Command command = parse(text, vocabulary).front();
+  if (std::holds_alternative<Undo>(command)) return series_[position_of_latest_change(position)];
+  return followable && declares_here(command) ? id.numbered(id.number() + 1) : id;
 }
 
 ChannelId IncidentRouter::for_declaration() const {

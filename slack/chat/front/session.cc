@@ -37,6 +37,7 @@ Session::Session(Services& services, SlashCommand sender, const std::string& key
   situation_.user_name = sender_.user_name;
   if (!sender_.channel_id.empty())
     situation_.channel = {sender_.installation(), sender_.channel_id};
+  situation_.superseded = is_superseded(context(), situation_.id);
   situation_.has_older_peer = [this] { return context().has_older_peer(kSeriesVersion); };
   situation_.find_original = [this](const std::string& name) {
     return find_original(

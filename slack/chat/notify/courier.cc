@@ -7,8 +7,10 @@
 
 #include "slack/inbound/signature.h"
 #include "slack/inbound/slash_command.h"
+#include "slack/incident/links/series.h"
 #include "slack/incident/model/messages.h"
 #include "slack/incident/view/phrases.h"
+#include "slack/incident/view/task_lines.h"
 #include "slack/json/json_reader.h"
 
 namespace slack::chat {
@@ -36,6 +38,8 @@ Delivery delivery_of(const Turn& turn, const std::string& to, const Batch& batch
 MessageText compose(const Turn& turn, const Batch& batch) {
   MessageBuilder out;
   const Notice& first = *batch.front();
+  if (first.to.empty() && is_superseded(turn.handle.context, turn.handle.id))
+    out.line(earlier_incident_heading(turn.incident));
   if (first.to.empty() && !first.reminder && turn.now - first.time > kLateAfter) {
     out.line("*Catching up* on " + count_of(batch.size(), "change") + " since " +
              local_time(first.time) + ':');

@@ -53,7 +53,7 @@ bool apply_command(Draft& draft, const Command& command, std::size_t index) {
   } else if (std::holds_alternative<ReopenIncident>(command)) {
     reopen_incident(draft);
   } else if (const auto* set = std::get_if<SetTime>(&command)) {
-    if (const auto time = past_time(draft, set->time)) set_key_time(draft, set->which, time);
+    correct_time(draft, *set);
   } else if (const auto* mark = std::get_if<SetMark>(&command)) {
     set_mark(draft, *mark);
   } else if (const auto* note_change = std::get_if<ChangeNote>(&command)) {
@@ -84,7 +84,7 @@ void apply_field(Draft& draft, const SetField& set) {
     if (task == nullptr) return draft.refuse({"That task no longer exists."});
     if (id.kind != FieldKind::kRemoved && !require_present(draft, *task)) return;
     draft.show(id.task);
-  } else if (id.kind >= FieldKind::kStarted) {
+  } else if (is_correction(id.kind)) {
     // A button's value is not checked as a command is.
     return draft.refuse({"Please give that correction again as a command."});
   } else if (shows_conflicts(id.kind) && !ensure_declared(draft)) {

@@ -39,12 +39,9 @@ const RecordedNote* find_note(const std::vector<RecordedNote>& notes, const std:
 
 }  // namespace
 
-std::optional<crdt::WallTime> past_time(Draft& draft, const TypedTime& time) {
+std::optional<crdt::WallTime> read_typed_time(const Draft& draft, const TypedTime& time) {
   const OffsetAt& offset = draft.situation().sender_offset;
-  if (time.needs_zone() && !offset) {
-    draft.refuse({"I don't know your time zone. Add `UTC`, or give a time such as `20m ago`."});
-    return std::nullopt;
-  }
+  if (time.needs_zone() && !offset) return std::nullopt;
   const crdt::WallTime now = draft.activity().time;
   const Incident incident = read_incident(draft.document(), draft.situation().id);
   crdt::WallTime latest = now + kMistakenWithin;
@@ -54,20 +51,25 @@ std::optional<crdt::WallTime> past_time(Draft& draft, const TypedTime& time) {
   crdt::WallTime resolved = resolve_time(time, now, latest, offset);
   // The parser reads "13:50" as the end of that minute.
   if (time.clock && *time.clock % 1min == 59s) resolved -= 59s;
-  return require_past(draft, resolved) ? std::optional(resolved) : std::nullopt;
+  return resolved;
 }
 
-bool require_past(Draft& draft, crdt::WallTime time) {
-  if (time > draft.activity().time + kClockDifferenceMax) {
-    draft.refuse({"That time is in the future. For an earlier day, add `yesterday` or a date."});
-  } else if (time <= crdt::WallTime()) {
-    draft.refuse({"That time is too long ago."});
-  }
-  return !draft.refusal();
+std::string objection_to(const Draft& draft, std::optional<crdt::WallTime> time) {
+  if (!time) return "I don't know your time zone. Add `UTC`, or give a time such as `20m ago`.";
+  if (*time > draft.activity().time + kClockDifferenceMax)
+    return "That time is in the future. For an earlier day, add `yesterday` or a date.";
+  return *time <= crdt::WallTime() ? "That time is too long ago." : "";
+}
+
+void correct_time(Draft& draft, const SetTime& set) {
+  const auto time = read_typed_time(draft, set.time);
+  time ? set_key_time(draft, set.which, time) : draft.refuse({objection_to(draft, time)});
 }
 
 void set_key_time(Draft& draft, KeyTime which, std::optional<crdt::WallTime> time) {
-  if (!require_declared(draft) || (time && !require_past(draft, *time))) return;
+  if (!require_declared(draft)) return;
+  if (std::string objection = time ? objection_to(draft, time) : ""; !objection.empty())
+    return draft.refuse({std::move(objection)});
   FieldId id{which == KeyTime::kStarted ? FieldKind::kStarted : FieldKind::kDetected};
   if (which == KeyTime::kResolved) {
     if (time) resolve_if_open(draft);
@@ -80,8 +82,7 @@ void set_key_time(Draft& draft, KeyTime which, std::optional<crdt::WallTime> tim
 
 void check_key_times(Draft& draft) {
   const auto corrects = [](const Event& event) {
-    return event.type >= EventType::kStartCorrected &&
-           event.type <= EventType::kResolutionCorrected;
+    return is_correction(event.type) && event.type != EventType::kMarked;
   };
   if (draft.undoing() || std::ranges::none_of(draft.activity().events, corrects)) return;
   // Times in this form sort as text.
@@ -105,16 +106,18 @@ void set_mark(Draft& draft, const SetMark& command) {
   constexpr std::string_view kStoredKinds[] = {"", kDrill, kFalseAlarm, kDuplicate};
   if (!require_declared(draft)) return;
   std::string original;
+  std::string channel;
   if (command.kind == MarkKind::kDuplicate) {
     const auto found = draft.situation().find_original(command.original);
     if (!found) return draft.refuse({"There is no such incident, or you may not see it."});
-    if (found == draft.situation().id)
-      return draft.refuse({"An incident cannot be a duplicate of itself."});
-    original = found->name();
+    if (found->id == draft.situation().id)
+      return draft.refuse({"That would make this incident a duplicate of itself."});
+    original = found->id.name();
+    channel = found->channel;
   }
-  const Mark mark{kStoredKinds[static_cast<std::size_t>(command.kind)], original};
+  const Mark mark{kStoredKinds[static_cast<std::size_t>(command.kind)], original, channel};
   change_field(draft, {FieldKind::kMark}, mark.value());
-  if (command.kind >= MarkKind::kFalseAlarm) resolve_if_open(draft);
+  if (mark.closes()) resolve_if_open(draft);
 }
 
 void change_note(Draft& draft, const ChangeNote& change) {

@@ -9,11 +9,13 @@
 namespace slack::incident {
 
 // Reads the time in the sender's zone. One without a day is taken to be near the incident. Returns
-// nothing if it refused the draft.
-[[nodiscard]] std::optional<crdt::WallTime> past_time(Draft& draft, const TypedTime& time);
-// Returns false if it refused the draft.
-[[nodiscard]] bool require_past(Draft& draft, crdt::WallTime time);
+// nothing if the zone is needed and unknown.
+[[nodiscard]] std::optional<crdt::WallTime> read_typed_time(const Draft& draft,
+                                                            const TypedTime& time);
+// Returns why a correction cannot have the time, or "". No time stands for an unknown zone.
+[[nodiscard]] std::string objection_to(const Draft& draft, std::optional<crdt::WallTime> time);
 
+void correct_time(Draft& draft, const SetTime& set);
 // Without `time`, restores the default. Setting the time of the resolution resolves the incident.
 void set_key_time(Draft& draft, KeyTime which, std::optional<crdt::WallTime> time);
 // Refuses a draft that has put the key times out of order. Call it after the request's last change.

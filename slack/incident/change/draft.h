@@ -15,6 +15,7 @@
 #include "crdt/document/edit.h"
 #include "slack/feature/field_write.h"
 #include "slack/incident/change/typed_time.h"
+#include "slack/incident/links/original.h"
 #include "slack/incident/model/history.h"
 #include "slack/incident/model/press.h"
 #include "slack/incident/model/tasks.h"
@@ -42,10 +43,11 @@ struct Situation {
   std::function<bool(const std::string& name)> reaches_anyone = [](const auto&) { return true; };
   OffsetAt sender_offset{};  // Empty if the sender's time zone is unknown.
   // Takes SetMark::original. Returns nothing for an incident that the sender may not see.
-  std::function<std::optional<ChannelId>(const std::string&)> find_original = [](const auto&) {
+  std::function<std::optional<Original>(const std::string&)> find_original = [](const auto&) {
     return std::nullopt;
   };
   std::optional<ChannelId> channel{};  // Where a request from Slack was made.
+  bool superseded = false;  // For a request from Slack: the channel has a later incident.
   // Whether a peer of a release that has one incident per channel is a member.
   std::function<bool()> has_older_peer = [] { return false; };
 };

@@ -130,6 +130,9 @@ void change_field(Draft& draft, const FieldId& id, const std::string& value) {
   if (confirms) return keep_resolution_time(draft, corrected);
   if (id.kind == FieldKind::kDeclared) store_address(draft);
   if (draft.activity().events.back().type == EventType::kResolved) record_follow_ups(draft);
+  const bool reopens = draft.activity().events.back().type == EventType::kReopened;
+  if (reopens && !draft.undoing() && Mark::from_value(draft.value({FieldKind::kMark})).closes())
+    draft.set({FieldKind::kMark}, "");
   if (id.kind != FieldKind::kSeverity || draft.undoing()) return;
   apply_playbooks_of(draft, value);
   // Alerts page their severity's policy themselves, so that the page ends with them.

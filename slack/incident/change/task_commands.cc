@@ -4,6 +4,7 @@
 
 #include "crdt/base/planted.h"
 #include "slack/incident/change/corrections.h"
+#include "slack/incident/model/incident.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/calendar.h"
@@ -99,6 +100,14 @@ void act_on_task(Draft& draft, Action action, const Task& task) {
   }
 }
 
+// "note at 23:00 the certificate expires" is not about yesterday.
+bool is_near_incident(const Draft& draft, crdt::WallTime time) {
+  constexpr std::chrono::hours kBeforeStartMax{3};
+  const Incident incident = read_incident(draft.document(), draft.situation().id);
+  return time >=
+         (incident.declared ? incident.started_at : draft.activity().time) - kBeforeStartMax;
+}
+
 }  // namespace
 
 std::optional<std::string> user_id_of(const Draft& draft, const std::string& user) {
@@ -184,8 +193,15 @@ void act_on_tasks(Draft& draft, const TaskAction& action) {
 }
 
 void add_note(Draft& draft, const Note& note, std::optional<crdt::WallTime> at) {
-  if (note.at) at = past_time(draft, *note.at);
-  if (at && !require_past(draft, *at)) return;
+  if (note.at) at = read_typed_time(draft, *note.at);
+  std::string objection = note.at || at ? objection_to(draft, at) : "";
+  if (!note.unsplit.empty() && (!objection.empty() || !is_near_incident(draft, at.value())))
+    return add_note(draft, {note.task, note.unsplit});
+  if (!objection.empty()) {
+    return draft.refuse(
+        {std::move(objection),
+         {offer_command("Add it without the time", to_text(Note{note.task, note.text}))}});
+  }
   const Activity& activity = draft.activity();
   Event event{.type = EventType::kNoteAdded,
               .subject = task_id(activity.request, activity.events.size()),

@@ -133,21 +133,26 @@ Question confirm_undo(const Activity& activity) {
 
 }  // namespace
 
+const Activity* latest_reversible(const History& history, const std::string& user,
+                                  crdt::WallTime now) {
+  const std::set<crdt::RequestId> undone = undone_requests(history);
+  const auto found = std::find_if(history.rbegin(), history.rend(), [&](const Activity& activity) {
+    return activity.actor == user && activity.time <= now && activity.undoes == crdt::RequestId{} &&
+           !undone.contains(activity.request) &&
+           std::ranges::any_of(activity.events, is_reversible);
+  });
+  return found == history.rend() ? nullptr : &*found;
+}
+
 void undo_latest(Draft& draft) {
   const crdt::WallTime now = draft.activity().time;
   const auto history = draft.history_since(now - kUndoWindow);
   if (!history) return;
-  const std::set<crdt::RequestId> undone = undone_requests(*history);
-  for (auto activity = history->rbegin(); activity != history->rend(); ++activity) {
-    const bool eligible = activity->actor == draft.actor() && activity->time <= now &&
-                          activity->undoes == crdt::RequestId{} &&
-                          !undone.contains(activity->request) &&
-                          std::ranges::any_of(activity->events, is_reversible);
-    if (!eligible) continue;
-    if (draft.situation().split) return draft.refuse(confirm_undo(*activity));
-    return revert(draft, *history, *activity);
-  }
-  draft.refuse({"You have no change from the last 24 hours to undo in this channel."});
+  const Activity* latest = latest_reversible(*history, draft.actor(), now);
+  if (latest == nullptr)
+    return draft.refuse({"You have no change from the last 24 hours to undo in this channel."});
+  if (draft.situation().split) return draft.refuse(confirm_undo(*latest));
+  revert(draft, *history, *latest);
 }
 
 void undo_request(Draft& draft, const UndoRequest& undo) {

@@ -14,4 +14,8 @@ inline constexpr std::chrono::hours kUndoWindow{24};
 void undo_latest(Draft& draft);
 void undo_request(Draft& draft, const UndoRequest& undo);
 
+// Returns the user's latest change up to `now` that has not been undone, or nullptr.
+[[nodiscard]] const Activity* latest_reversible(const History& history, const std::string& user,
+                                                crdt::WallTime now);
+
 }  // namespace slack::incident

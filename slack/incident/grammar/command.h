@@ -99,6 +99,8 @@ struct Note {
   std::optional<TaskRef> task;
   std::string text;
   std::optional<TypedTime> at{};
+  // Set if no colon marks the end of `at`: the whole text, for when that time is implausible.
+  std::string unsplit{};
 
   bool operator==(const Note&) const = default;
 };

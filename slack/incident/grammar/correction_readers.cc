@@ -19,21 +19,28 @@ bool ends_head(Tokens tokens, std::size_t at) {
   return apart && (tokens[at].kind == Kind::kColon || tokens[at].kind == Kind::kDash);
 }
 
-// "started 13:50", "it was detected at 2pm", "resolved 20m ago"
+// "started 13:50", "it was detected at 2pm", "resolved 20m ago", "set the start time to 13:50"
 Match read_key_time(const Input& input, Tokens tokens) {
   constexpr std::string_view kVerbs[] = {"started began", "detected noticed",
                                          "resolved resolve ended"};
-  const Tokens rest = skip(tokens, "the this it incident was actually");
+  constexpr std::string_view kNouns[] = {"start", "detection", "end resolution"};
+  const Tokens rest = skip(tokens, "set change the this it incident was actually");
   if (rest.size() < 2) return std::nullopt;
-  const auto* verb = std::ranges::find_if(kVerbs, [&](auto words) { return is(rest[0], words); });
-  const Tokens when = skip(rest.subspan(1));
-  if (verb == std::end(kVerbs) || when.empty()) return std::nullopt;
+  const auto names = [&](std::string_view words) { return is(rest[0], words); };
+  const bool is_noun = input.from_person() && std::ranges::any_of(kNouns, names);
+  const auto& words = is_noun ? kNouns : kVerbs;
+  const auto* verb = std::ranges::find_if(words, names);
+  const Tokens when = skip(rest.subspan(1), is_noun ? "time to was is" : "");
+  if (verb == std::end(words) || when.empty()) return std::nullopt;
   if (is(rest[0], "resolve") && rest[1].kind == Kind::kColon) return std::nullopt;  // An update.
-  const auto which = static_cast<KeyTime>(verb - std::begin(kVerbs));
+  const auto which = static_cast<KeyTime>(verb - std::begin(words));
   if (const auto time = time_in(when)) {
     const SetTime timed{which, *time};
-    return is_question(tokens) ? ask_or_add(input, {Show{}, timed}) : Reading{timed};
+    if (is_question(tokens)) return ask_or_add(input, {Show{}, timed});
+    // "start at 14:00" can be an instruction.
+    return is_noun && !is(rest[1], "time") ? ask_or_add(input, {timed}) : Reading{timed};
   }
+  if (is_noun) return std::nullopt;
   // "resolved 3 5" finishes tasks.
   const bool numbers = std::ranges::all_of(
       when, [](const Token& token) { return is_padding(token) || parse_ref(token.key); });
@@ -87,7 +94,7 @@ Match read_mark(const Input& input, Tokens tokens) {
   if (negated) mark = {};
   if (mark.kind == MarkKind::kDuplicate && mark.original.empty()) {
     if (!input.from_person()) return std::nullopt;
-    return ask_or_add(input, {Help{"drill"}},
+    return ask_or_add(input, {},
                       "Of which incident? Pick its channel from the list that Slack opens when you "
                       "type `duplicate of #`.");
   }
@@ -109,15 +116,20 @@ Match read_note_change(const Input& input, Tokens tokens) {
   const bool edits = is(tokens[0], "edit correct");
   if (!edits && !is(tokens[0], "remove delete")) return std::nullopt;
   Tokens rest = skip(tokens.subspan(1), "my the that last latest");
-  if (rest.empty() || !is(rest[0], "note") || (!edits && is_question(tokens))) return std::nullopt;
+  if (rest.empty() || !is(rest[0], "note notes") || (!edits && is_question(tokens)))
+    return std::nullopt;
+  const bool plural = is(rest[0], "notes");
   rest = rest.subspan(1);
   ChangeNote change;
   if (!rest.empty() && is_note_ref(rest[0])) {
     change.note = rest[0].key.substr(rest[0].key.starts_with('#') ? 1 : 0);
     rest = rest.subspan(1);
   }
-  if (skip(rest).empty() && !edits) return Reading{change};
-  if (!edits) return std::nullopt;
+  if (!edits) {
+    if (skip(rest).empty() && (!plural || !change.note.empty())) return Reading{change};
+    if (change.note.empty() || !input.from_person()) return std::nullopt;
+    return ask_or_add(input, {Show{Report::kNotes}}, "Please remove one note at a time.");
+  }
   if (skip(rest).empty()) {
     return ask("Give the new text, as in `edit note 2: TEXT`.", {Show{Report::kNotes}});
   }
@@ -127,28 +139,30 @@ Match read_note_change(const Input& input, Tokens tokens) {
   return marked ? Reading{change} : ask_or_add(input, {change});
 }
 
+// Only "at" or "ago" show that a time is not part of the text, as it is in "note 1.25 - load".
+Match split_past_note(const Input& input, std::optional<TaskRef> task, Tokens rest) {
+  if (rest.size() < 2 || rest[0].kind != Kind::kWord || rest[0].literal) return std::nullopt;
+  for (std::size_t size = std::min(kTimeTokensMax, rest.size() - 1); size > 0; --size) {
+    const Token& last = rest[size - 1];
+    if (!is(rest[0], "at") && !is(last, "ago")) continue;
+    if (is(last, "at on about around") || is(last, kCourtesies)) continue;
+    const bool marked = ends_head(rest, size) && size + 1 < rest.size();
+    if (!marked && !(input.from_person() && rest[size].starts_word)) continue;
+    const auto time = time_in(rest.first(size));
+    if (!time) continue;
+    return Reading{Note{task, std::string(text_of(rest.subspan(marked ? size + 1 : size))), time,
+                        std::string(marked ? "" : text_of(rest))}};
+  }
+  return std::nullopt;
+}
+
 // "note at 13:50: text", "note 3 at 13:50: text", "note 20m ago text"
 Match read_past_note(const Input& input, Tokens tokens) {
   if (tokens.size() < 3 || !is(tokens[0], "note")) return std::nullopt;
-  Note note;
-  Tokens rest = tokens.subspan(1);
-  if (is(rest[1], "at")) note.task = parse_ref(rest[0].key);
-  if (note.task) rest = rest.subspan(1);
-  if (rest[0].kind != Kind::kWord || rest[0].literal) return std::nullopt;
-  const bool foretells =
-      std::ranges::any_of(rest, [](const Token& token) { return is(token, "will we'll i'll"); });
-  for (std::size_t size = std::min(kTimeTokensMax, rest.size() - 1); size > 0; --size) {
-    const bool marked = ends_head(rest, size) && size + 1 < rest.size();
-    // Without a colon, only "at" or "ago" show that the time is not part of the text.
-    const bool implied = input.from_person() && !foretells && rest[size].starts_word &&
-                         (is(rest[0], "at") || is(rest[size - 1], "ago"));
-    if (is(rest[size - 1], "at on about around") || is(rest[size - 1], kCourtesies)) continue;
-    note.at = marked || implied ? time_in(rest.first(size)) : std::nullopt;
-    if (!note.at) continue;
-    note.text = text_of(rest.subspan(marked ? size + 1 : size));
-    return Reading{note};
-  }
-  return std::nullopt;
+  if (Match match = split_past_note(input, std::nullopt, tokens.subspan(1))) return match;
+  const auto task = parse_ref(tokens[1].key);
+  const bool names_task = task && (input.has_task(*task) || is(tokens[2], "at"));
+  return names_task ? split_past_note(input, task, tokens.subspan(2)) : std::nullopt;
 }
 
 }  // namespace

@@ -49,8 +49,6 @@ struct Vocabulary {
 // Whether the text has only words such as "hey", or none.
 [[nodiscard]] bool is_greeting(std::string_view text);
 
-inline constexpr std::string_view kNoPreviousIncident = "This channel has no earlier incident.";
-
 // If the text is meant for the previous incident, returns its command, which may be empty.
 [[nodiscard]] std::optional<std::string> after_previous(std::string_view text);
 

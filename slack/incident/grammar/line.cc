@@ -111,9 +111,6 @@ Match read_arguments(Shape shape, const Call& call) {
     case Shape::kFollowUps:
       if (!call.input.from_person()) return std::nullopt;
       return without_arguments(call, "", Show{Report::kFollowUps});
-    case Shape::kPrevious:
-      if (!call.input.from_person()) return std::nullopt;
-      return without_arguments(call, "incident", Ask{std::string(kNoPreviousIncident)});
     case Shape::kSettings:
       return without_arguments(call, "", Show{Report::kSettings});
     case Shape::kHealth:

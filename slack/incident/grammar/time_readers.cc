@@ -94,6 +94,8 @@ std::string take_day_and_zone(std::string_view text, TypedTime& time) {
     } else if (!has_day && has_word("today yesterday", word)) {
       time.days_back = word == "today" ? 0 : 1;
     } else if (!has_word("at on about around", word) && !has_word(kCourtesies, word)) {
+      // "2 20m ago" is not 220 minutes.
+      if (!rest.empty() && !word.empty() && is_digit(rest.back()) && is_digit(word[0])) rest += ' ';
       rest += word;
     }
   }

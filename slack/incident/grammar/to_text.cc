@@ -104,6 +104,7 @@ struct CommandWriter {
 
   std::string operator()(const Note& note) const {
     std::string head = note.task ? "note " + to_text(*note.task) : "note";
+    if (!note.unsplit.empty()) return head + ' ' + note.unsplit;
     if (note.at) return head.append(" at ").append(to_text(*note.at)).append(": ") + note.text;
     const std::string plain = head + ": " + note.text;
     return is_portable(note.text) && reads_as(plain, note) ? plain : head + exact_text(note.text);

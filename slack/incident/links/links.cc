@@ -139,10 +139,13 @@ ChannelId find_incident(FeatureContext& context, const Tenant& tenant, const std
 
 std::optional<ChannelId> incident_named(FeatureContext& context, std::string_view name) {
   auto id = ChannelId::from_name(name);
-  if (id && is_slack_id(id->installation) && is_slack_id(id->channel) && !id->is_placeholder()) {
-    id = find_incident(context, {id->installation}, id->channel);
+  if (!id) return id;
+  ChannelId first = id->numbered(1);
+  if (is_slack_id(first.installation) && is_slack_id(first.channel) && !first.is_placeholder()) {
+    first = find_incident(context, {first.installation}, first.channel);
   }
-  return id;
+  const bool well_formed = id->numbered(id->number()) == id || id->channel.ends_with("~1");
+  return well_formed ? first.numbered(id->number()) : id;
 }
 
 void claim_channel(FeatureContext& context, const Tenant& tenant, const std::string& channel) {

@@ -33,7 +33,7 @@ inline constexpr std::string_view kLinkKeyPrefix = "link/";
 [[nodiscard]] ChannelId find_incident(FeatureContext& context, const Tenant& tenant,
                                       const std::string& channel);
 
-// Takes an incident's id, or "<installation>/<channel>" for the first incident of that channel.
+// Takes an incident's id, in which its present channel may stand for the original one.
 [[nodiscard]] std::optional<ChannelId> incident_named(FeatureContext& context,
                                                       std::string_view name);
 

@@ -8,9 +8,9 @@
 
 namespace slack::incident {
 
-std::optional<ChannelId> find_original(FeatureContext& context, const std::string& name,
-                                       const ChannelId& duplicate, const Tenant& tenant,
-                                       const std::function<bool(const ChannelId&)>& may_see) {
+std::optional<Original> find_original(FeatureContext& context, const std::string& name,
+                                      const ChannelId& duplicate, const Tenant& tenant,
+                                      const std::function<bool(const ChannelId&)>& may_see) {
   std::vector<ChannelId> candidates;  // The last that is declared is meant.
   if (name == kPreviousWord) {
     if (duplicate.number() > 1) candidates = {duplicate.numbered(duplicate.number() - 1)};
@@ -20,13 +20,20 @@ std::optional<ChannelId> find_original(FeatureContext& context, const std::strin
   } else if (const auto id = incident_named(context, name)) {
     candidates = {*id};
   }
-  for (auto id = candidates.rbegin(); id != candidates.rend(); ++id) {
-    const auto document = context.copy_of(id->incident_key());
+  constexpr int kFollowedMax = 8;  // Two sides of a partition can make a cycle.
+  for (int followed = 0; !candidates.empty();) {
+    const ChannelId id = candidates.back();
+    candidates.pop_back();
+    const auto document = context.copy_of(id.incident_key());
     if (!document) return std::nullopt;
-    const Incident incident = read_incident(*document, *id);
+    const Incident incident = read_incident(*document, id);
     if (!incident.declared) continue;
-    ChannelId original = incident.merged_into.value_or(*id);
-    return may_see(original) ? std::optional(std::move(original)) : std::nullopt;
+    if (!incident.merged_into && !may_see(id)) return std::nullopt;
+    const auto next =
+        incident.merged_into ? incident.merged_into : ChannelId::from_name(incident.mark.original);
+    if (!next || id == duplicate || ++followed > kFollowedMax)
+      return Original{id, incident.channel ? incident.channel->channel : ""};
+    candidates = {*next};
   }
   return std::nullopt;
 }

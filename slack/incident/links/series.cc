@@ -15,6 +15,11 @@ std::vector<ChannelId> series_of(FeatureContext& context, const ChannelId& id) {
   return series;
 }
 
+bool is_superseded(FeatureContext& context, const ChannelId& id) {
+  const auto next = context.copy_of(id.numbered(id.number() + 1).incident_key());
+  return next && read_field(*next, FieldId{FieldKind::kDeclared}.path()).value() == kOn;
+}
+
 std::size_t current_position(FeatureContext& context, const std::vector<ChannelId>& series) {
   for (std::size_t position = series.size() - 1; position > 0; --position) {
     const auto document = context.document(series[position].incident_key());

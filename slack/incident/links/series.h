@@ -27,6 +27,9 @@ inline constexpr std::size_t kSeriesLengthMax = 100'000;
 // peer has, in order. Leaves document pointers valid.
 [[nodiscard]] std::vector<ChannelId> series_of(FeatureContext& context, const ChannelId& id);
 
+// Whether the next incident has been declared. Leaves document pointers valid.
+[[nodiscard]] bool is_superseded(FeatureContext& context, const ChannelId& id);
+
 // Returns the position of the channel's current incident: the last that has not been withdrawn, or
 // that has tasks. Invalidates document pointers.
 [[nodiscard]] std::size_t current_position(FeatureContext& context,

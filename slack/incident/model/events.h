@@ -66,6 +66,11 @@ enum class EventType {
   kPageUnanswered,
 };
 
+// Whether the event sets a key time or the mark.
+[[nodiscard]] inline bool is_correction(EventType type) {
+  return type >= EventType::kStartCorrected && type <= EventType::kMarked;
+}
+
 // Such as "task.added".
 [[nodiscard]] std::string_view name_of(EventType type);
 // Returns the types that a name or a pattern such as "task.*" selects.

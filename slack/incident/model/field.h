@@ -53,6 +53,8 @@ struct FieldId {
 // Whether concurrent values are shown to users. For other kinds the latest value silently wins.
 [[nodiscard]] bool shows_conflicts(FieldKind kind);
 
+[[nodiscard]] inline bool is_correction(FieldKind kind) { return kind >= FieldKind::kStarted; }
+
 // The value of a field that nobody has written.
 [[nodiscard]] std::string_view initial_value(FieldKind kind, const StatusSet& statuses);
 

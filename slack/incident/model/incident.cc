@@ -49,12 +49,20 @@ void read_times(const crdt::Document& document, Incident& incident) {
 }  // namespace
 
 Mark Mark::from_value(std::string_view value) {
-  const std::size_t space = value.find(' ');
-  return {value.substr(0, space), space == value.npos ? "" : value.substr(space + 1)};
+  Mark mark;
+  for (std::string_view* word : {&mark.kind, &mark.original, &mark.channel}) {
+    *word = value.substr(0, value.find(' '));
+    value.remove_prefix(std::min(word->size() + 1, value.size()));
+  }
+  return mark;
 }
 
 std::string Mark::value() const {
-  return std::string(kind).append(original.empty() ? "" : " ").append(original);
+  std::string out(kind);
+  for (const std::string_view word : {original, channel}) {
+    if (!word.empty()) out.append(" ").append(word);
+  }
+  return out;
 }
 
 std::string_view Incident::phase_name() const {

@@ -67,13 +67,16 @@ inline constexpr std::string_view kDrill = "drill";
 inline constexpr std::string_view kFalseAlarm = "false_alarm";
 inline constexpr std::string_view kDuplicate = "duplicate";
 
-// Stored as the kind and, for a duplicate, a space and the name of the other incident.
+// Stored as the kind and, for a duplicate, the other incident's name and channel, with spaces.
 struct Mark {
   std::string_view kind;  // Empty for a real incident.
   std::string_view original{};
+  std::string_view channel{};
 
   [[nodiscard]] static Mark from_value(std::string_view value);
   [[nodiscard]] std::string value() const;
+  // Whether the mark says that there is nothing to work on.
+  [[nodiscard]] bool closes() const { return kind == kFalseAlarm || kind == kDuplicate; }
 };
 
 // Valid until the document changes.

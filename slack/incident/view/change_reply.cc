@@ -52,7 +52,7 @@ std::vector<Offer> offers_for(const Remark& remark, const Draft& draft) {
   };
   if (remark.kind == Remark::Kind::kReplaced) return {{"Put back", set(remark.theirs)}};
   if (remark.kind != Remark::Kind::kKeptNewer && remark.kind != Remark::Kind::kStale) return {};
-  if (remark.field.kind >= FieldKind::kStarted) return {};  // See apply_field().
+  if (is_correction(remark.field.kind)) return {};  // See apply_field().
   return {{"Use mine", set(remark.yours)}, {"Keep", {Dismiss{}}}};
 }
 
@@ -103,7 +103,12 @@ void write_shown_tasks(MessageBuilder& out, Draft& draft) {
 
 // The sender may have meant a new incident. Corrections and finished follow-ups are deliberate.
 void warn_if_resolved(MessageBuilder& out, const Draft& draft) {
-  if (!draft.changed() || draft.value({FieldKind::kPhase}) != kResolved) return;
+  if (!draft.changed()) return;
+  const bool superseded = draft.situation().superseded;
+  if (draft.value({FieldKind::kPhase}) != kResolved) {
+    if (superseded) out.footer("Commands go to the current incident. This one is open too.");
+    return;
+  }
   const Incident before = read_incident(draft.document(), draft.situation().id);
   if (!before.resolved()) return;
   const std::vector<Event>& events = draft.activity().events;
@@ -113,9 +118,9 @@ void warn_if_resolved(MessageBuilder& out, const Draft& draft) {
                 (adds ? ", so new tasks are follow-ups." : "."));
   const bool deliberate =
       draft.undoing() || std::ranges::all_of(events, [](const Event& event) {
-        return event.type == EventType::kTaskFinished || event.type >= EventType::kStartCorrected;
+        return event.type == EventType::kTaskFinished || is_correction(event.type);
       });
-  if (deliberate) return;
+  if (deliberate || superseded) return;
   out.buttons({offer_command("Reopen it", "reopen"),
                offer_command("Declare the next incident", "declare")});
 }

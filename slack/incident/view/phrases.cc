@@ -100,7 +100,11 @@ std::string local_time(crdt::WallTime time, std::string_view format) {
 
 std::string mark_phrase(std::string_view value) {
   const Mark mark = Mark::from_value(value);
-  if (mark.kind == kDuplicate) return "a duplicate of " + escaped(mark.original, kWordCharsMax);
+  if (mark.kind == kDuplicate) {
+    return "a duplicate of " + (mark.channel.empty()
+                                    ? escaped(mark.original, kWordCharsMax)
+                                    : "an incident in " + channel_mention(mark.channel));
+  }
   if (mark.kind == kFalseAlarm) return "a false alarm";
   return mark.kind.empty() ? "real" : "a drill";
 }
@@ -113,7 +117,7 @@ std::string value_phrase(const FieldId& id, std::string_view value, const Settin
   if (id.kind == kLead || id.kind == kRole) return value.empty() ? "nobody" : mention(value);
   if (id.kind == kMark) return mark_phrase(value);
   if (value.empty()) return "none";
-  if (id.kind >= kStarted)
+  if (is_correction(id.kind))
     return utc_text(parse_rfc3339(value).value_or(crdt::WallTime())) + " UTC";
   if (id.kind == kSeverity) return escaped(settings.severity_label(value), kWordCharsMax);
   if (id.kind == kPhase) return escaped(value, kWordCharsMax);

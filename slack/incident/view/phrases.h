@@ -42,7 +42,7 @@ namespace slack::incident {
 [[nodiscard]] std::string local_time(crdt::WallTime time,
                                      std::string_view format = "{date_short_pretty} {time}");
 
-// "a drill", "a duplicate of T1/C2". `value` is that of FieldKind::kMark.
+// "a drill", "a duplicate of an incident in <#C2>". `value` is that of FieldKind::kMark.
 [[nodiscard]] std::string mark_phrase(std::string_view value);
 // "!red", "“disk full”", "SEV2", "<@U1> assigned".
 [[nodiscard]] std::string value_phrase(const FieldId& id, std::string_view value,

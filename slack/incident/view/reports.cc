@@ -164,7 +164,8 @@ void write_overview(MessageBuilder& out, Draft& draft, std::string_view command_
     offers.insert(offers.begin(), offer_command("Acknowledge the page", "ack"));
   }
   if (incident.declared) offers.push_back(offer_command("Update the incident", "update"));
-  if (incident.resolved()) offers.push_back(offer_command("Declare the next incident", "declare"));
+  if (incident.resolved() && !draft.situation().superseded)
+    offers.push_back(offer_command("Declare the next incident", "declare"));
   if (!incident.declared && !incident.direct) {
     offers.push_back(offer_command("Declare an incident", "declare"));
   }

@@ -92,6 +92,11 @@ std::string incident_headline(const Incident& incident, const Settings& settings
   return out + (title.empty() ? "Untitled incident" : excerpt(title, kTitleCharsMax)) + '*';
 }
 
+std::string earlier_incident_heading(const Incident& incident) {
+  const std::string_view title = incident.title.value();
+  return "*About an earlier incident*" + (title.empty() ? ":" : ", " + in_quotes(title) + ':');
+}
+
 std::string incident_facts(const Incident& incident) {
   std::string out = capitalized(escaped(incident.phase_name(), kRoleCharsMax));
   if (incident.resolved()) {

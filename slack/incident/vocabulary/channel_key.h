@@ -30,6 +30,12 @@ inline constexpr std::string_view kDefaultWorkspace = "default";
 // No Slack id has this character, and URLs need not escape it.
 inline constexpr char kNumberMark = '~';
 
+// Reads the number at the end of a name such as "T1/C1~2". Without one, it is 1.
+[[nodiscard]] inline std::uint32_t incident_number_in(std::string_view name) {
+  const std::size_t mark = name.find(kNumberMark);
+  return mark == name.npos ? 1 : crdt::number_in<std::uint32_t>(name.substr(mark + 1)).value_or(1);
+}
+
 struct ChannelId {
   std::string installation;
   std::string channel;
@@ -60,11 +66,7 @@ struct ChannelId {
   [[nodiscard]] bool is_placeholder() const { return channel.starts_with("new"); }
 
   // The incident's position among those of its channel, from 1.
-  [[nodiscard]] std::uint32_t number() const {
-    const std::size_t mark = channel.find(kNumberMark);
-    if (mark == std::string::npos) return 1;
-    return crdt::number_in<std::uint32_t>(std::string_view(channel).substr(mark + 1)).value_or(1);
-  }
+  [[nodiscard]] std::uint32_t number() const { return incident_number_in(channel); }
 
   // Another incident of the same channel.
   [[nodiscard]] ChannelId numbered(std::uint32_t number) const {

@@ -62,6 +62,8 @@ TEST_F(Corrections, ImpossibleTimesChangeNothing) {
   team.rate_limited = "users.info";
   EXPECT_THAT(team.ir("started 9:00", "U3"), HasSubstr("don't know your time zone"));
   EXPECT_THAT(refusal({{"started_at", ago(1h)}, {"detected_at", ago(2h)}}), HasSubstr("before it"));
+  EXPECT_THAT(refusal({{"phase", "monitoring"}, {"resolved_at", ago(0s)}}, 400),
+              HasSubstr("phase"));
   EXPECT_THAT(refusal({{"started_at", "noon"}}, 400), HasSubstr("started_at"));
   EXPECT_EQ(incident()["started_at"], incident()["declared_at"]);
   EXPECT_THAT(team.ir("resolved 20m ago\nstarted 1h ago"), HasSubstr("resolved the incident"));
@@ -108,6 +110,18 @@ TEST_F(Corrections, NotesCanBeBackdatedEditedAndRemoved) {
   EXPECT_THAT(timeline()[0]["text"], HasSubstr("4127"));
 }
 
+TEST_F(Corrections, ATimeThatOnlyBeginsANoteMovesItOnlyIfThatIsPlausible) {
+  const auto clock = [&](std::chrono::seconds time) { return ago(time).substr(11, 5) + " UTC"; };
+  team.ir("note at " + clock(30min) + " we restarted it");
+  EXPECT_EQ(timeline().front()["note"]["text"], "we restarted it");
+  for (const std::string& time : {clock(-1h), clock(-8h)}) {
+    team.ir("note at " + time + " the certificate expires");
+    EXPECT_EQ(timeline().back()["note"]["text"], "at " + time + " the certificate expires");
+  }
+  team.press(team.ir("note at " + clock(-1h) + ": vendor call"), "Add it without the time");
+  EXPECT_EQ(timeline().back()["note"]["text"], "vendor call");
+}
+
 TEST_F(Corrections, NotesThroughTheApi) {
   const std::string at = ago(1h);
   team.write("POST", path + "/timeline", {{"text", "first <error>"}, {"at", at}});
@@ -145,6 +159,10 @@ TEST_F(Corrections, MarkedIncidentsStayOutOfStatisticsAndModels) {
   team.ir("undo", "U2", 0, "C3");
   EXPECT_EQ(counted(), 2);
   EXPECT_EQ(team.read("/incidents/T1/C3")["state"], "open");
+  EXPECT_THAT(team.boards("C2").back(), HasSubstr("a duplicate of an incident in <#C1>"));
+  EXPECT_THAT(team.ir("duplicate of <#C2>"), HasSubstr("a duplicate of itself"));
+  team.ir("reopen", "U2", 0, "C2");
+  EXPECT_EQ(counted(), 3);
 }
 
 TEST_F(Corrections, ADuplicateNamesAnotherIncidentThatTheSenderMaySee) {

@@ -77,6 +77,59 @@ TEST_F(NextIncident, KeepsTheFollowUpsOfTheFirstWithinReach) {
   EXPECT_THAT(team.slack.direct_messages("U1").back().files.at(0).bytes, HasSubstr("# Checkout"));
 }
 
+TEST_F(NextIncident, UndoFindsTheLatestChangeInAnyIncident) {
+  team.ir("declare Search is slow");
+  team.run();
+  team.ir("previous done 1");
+  team.run();
+  const std::string undo = team.slack.client().command(team.now(), "U1", "/ir undo");
+  EXPECT_THAT(team.send(undo).body, HasSubstr("earlier incident*, “Checkout is down”"));
+  team.run();
+  team.act(undo, 1);
+  EXPECT_EQ(first()["open_tasks"], 2);
+  EXPECT_EQ(second()["state"], "open");
+  EXPECT_THAT(team.posts("notice").back(), HasSubstr("earlier incident*, “Checkout is down”"));
+  EXPECT_THAT(team.ir("previous reopen"), HasSubstr("Commands go to the current incident"));
+  EXPECT_THAT(team.ir("follow-ups"), HasSubstr("fix the alarm"));
+}
+
+TEST_F(NextIncident, APurgeHasToSayWhichIncident) {
+  team.ir("declare Search is slow\nadd add a replica\nresolve");
+  team.run();
+  team.ir("declare Mail is late\nadd flush the queue");
+  team.run();
+  const auto purge = [&](const std::string& name) {
+    const node::HttpReply reply = team.post("/forget", nlohmann::json{{"channel", name}}.dump());
+    team.run();
+    return reply;
+  };
+  EXPECT_EQ(purge("T1/C1").status, 409);
+  for (const char* name : {"T1/C1~", "T1/C1~0", "T1/C1~x"}) EXPECT_EQ(purge(name).status, 400);
+  EXPECT_EQ(purge("T1/C1~1").status, 200);
+  EXPECT_THAT(team.titles(), ElementsAre("Mail is late", "Search is slow"));
+  team.ir("add one more");
+  team.ir("previous add and another");
+  team.run();
+  EXPECT_THAT(purge("T1/C1~2").body, HasSubstr(R"("tasks":2)"));
+  EXPECT_THAT(team.titles(), ElementsAre("Mail is late"));
+  EXPECT_EQ(purge("T1/C1~all").status, 200);
+  EXPECT_THAT(team.titles(), IsEmpty());
+}
+
+TEST_F(NextIncident, CannotBeDeclaredByAButtonThatOutlivedItsUsersMembership) {
+  team.slack.people().set_member(team.now(), "C1", "U2", true);
+  team.slack.people().set_member(team.now(), "C1", "U2", false);
+  team.run();
+  const nlohmann::json button = {{"type", "button"},
+                                 {"action_id", "0"},
+                                 {"text", {{"type", "plain_text"}, {"text", "Declare"}}},
+                                 {"value", R"({"run":"declare Leak","in":"C1"})"}};
+  const nlohmann::json message = {{"text", "x"},
+                                  {"blocks", {{{"type", "actions"}, {"elements", {button}}}}}};
+  EXPECT_THAT(team.press(message.dump(), "Declare", "U2"), HasSubstr("no longer in that channel"));
+  EXPECT_EQ(team.titles().size(), 1);
+}
+
 TEST_F(NextIncident, EachButtonAndFormActsOnTheIncidentThatShowedIt) {
   team.ir("declare Search is slow\nadd add a replica");
   team.run();
@@ -172,6 +225,7 @@ TEST(NextIncidentInANewChannel, FollowsTheOneThatMadeTheChannel) {
   team.ir("declare Checkout is down again", "U1", 0, channel);
   team.run();
   EXPECT_EQ(team.read(path + "~2")["channel"]["id"], channel);
+  EXPECT_EQ(team.read("/incidents/T1/" + channel + "~2")["title"], "Checkout is down again");
   EXPECT_EQ(team.boards(channel).size(), 2);
 }
 

@@ -42,21 +42,27 @@ TEST(Grammar, ReadsKeyTimes) {
   Vocabulary person = tests::three_tasks();
   person.source = Source::kSlashCommand;
   EXPECT_EQ(offered("started 3pm PST", person), Inputs{"note: started 3pm PST"});
+  EXPECT_EQ(to_text(parse("set the start time to 7:50", person).front()), "started 07:50:59");
+  EXPECT_EQ(offered("start 7:50", person).front(), "started 07:50:59");
 }
 
 TEST(Grammar, ReadsNotesAboutThePastAndChangesToNotes) {
   using namespace std::chrono_literals;
   const TypedTime time{.clock = 13h + 50min + 59s};
-  expect_command({"note at 13:50: db-3 restarted", "note 13:50 - db-3 restarted"},
+  expect_command({"note at 13:50: db-3 restarted", "note at 13:50 - db-3 restarted"},
                  Note{{}, "db-3 restarted", time});
   expect_command({"note 2 at 13:50: sent\nStatus: resolved"},
                  Note{TaskRef{2}, "sent\nStatus: resolved", time});
   expect_command({"note at 13:50 db-3 restarted"}, Note{{}, "at 13:50 db-3 restarted"});
   Vocabulary person = tests::three_tasks();
   person.source = Source::kSlashCommand;
-  EXPECT_TRUE(parse("note 20 min ago it fell", person) == (Parsed{Note{{}, "it fell", {{20min}}}}));
-  EXPECT_TRUE(parse("note at 15:00 we will fail over", person) ==
-              (Parsed{Note{{}, "at 15:00 we will fail over"}}));
+  EXPECT_TRUE(parse("note 2 5 min ago it fell", person) ==
+              (Parsed{Note{TaskRef{2}, "it fell", {{5min}}, "5 min ago it fell"}}));
+  expect_command({"note 2 20m ago: it fell"}, Note{TaskRef{2}, "it fell", {{20min}}});
+  for (const char* text : {"1.25 - load average", "23:30 - window opens", "09:00: vendor call"}) {
+    EXPECT_TRUE(parse(std::string("note ") + text, person) == (Parsed{Note{{}, text}})) << text;
+  }
+  EXPECT_EQ(offered("delete note 1 2", person).front(), "notes");
   expect_command({"edit note 2: it was db-4", "correct note #2 - it was db-4"},
                  ChangeNote{"2", "it was db-4"});
   expect_command({"remove note", "delete my last note"}, ChangeNote{});
