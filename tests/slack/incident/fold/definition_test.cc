@@ -59,7 +59,8 @@ TEST(ModelDefinition, AcceptsCaseSpacesAndPatterns) {
       "m",
       model_with(R"x("events": [" Note.* ", "phase.ended"], "aggregate": "P90( Duration )")x"));
   ASSERT_TRUE(model) << model.error().message;
-  EXPECT_THAT(model->events, ElementsAre("note.added", "note.edited", "note.removed", "phase.ended"));
+  EXPECT_THAT(model->events,
+              ElementsAre("note.added", "note.edited", "note.removed", "phase.ended"));
   EXPECT_EQ(model->aggregates.at(0).column, "p90_duration");
   EXPECT_FALSE(parse_model("m", model_with(R"("events": "*")"))->events.contains(kAcknowledged));
 }
