@@ -1214,7 +1214,7 @@ components:
               severity: {type: [string, 'null'], description: Its label.}
               lead: {type: [string, 'null']}
               roles: {type: object, additionalProperties: {type: string}}
-              playbook: {type: [string, 'null']}
+              playbook: {type: [string, 'null'], description: Those of the rule and the severity}
               page: {type: [string, 'null'], description: The policies of the rule and the severity}
               private: {type: boolean}
               workspace: {type: string}

@@ -1,9 +1,12 @@
 #include "slack/features.h"
 
+#include <nlohmann/json.hpp>
+
 #include "slack/alerts/feature.h"
 #include "slack/api/feature.h"
 #include "slack/chat/feature.h"
 #include "slack/install/feature.h"
+#include "slack/json/json_reader.h"
 #include "slack/models/feature.h"
 #include "slack/paging/feature.h"
 #include "slack/persona/feature.h"
@@ -20,6 +23,20 @@ Scopes scopes_of(const Features& features) {
     scopes.user.insert(manifest.user_scopes.begin(), manifest.user_scopes.end());
   }
   return scopes;
+}
+
+// Release 0.2.0 has accepted any key.
+Findings check_stored_keys(const nlohmann::json& response) {
+  Findings findings;
+  for (const nlohmann::json& entry : child(response, "keys")) {
+    const std::string key = string_at(entry, "key");
+    if (app_hooks().reads(key)) continue;
+    findings.push_back({"unknown-key", "Muster does not read the stored key " + key,
+                        "If its name is misspelled, set the right key. Then delete this one with "
+                        "`muster config delete`",
+                        false});
+  }
+  return findings;
 }
 
 }  // namespace
@@ -42,6 +59,7 @@ const Hooks& app_hooks() {
   static const Hooks kHooks = [] {
     Hooks all;
     for (const auto& feature : make_features()) all.add(feature->manifest().hooks);
+    all.health_checks.push_back({"/config?prefix=incident/", check_stored_keys});
     return all;
   }();
   return kHooks;

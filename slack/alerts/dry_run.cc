@@ -1,9 +1,12 @@
 #include "slack/alerts/dry_run.h"
 
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "slack/alerts/pages.h"
 #include "slack/alerts/wording.h"
+#include "slack/incident/change/lifecycle.h"
+#include "slack/incident/settings/store.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/comma_list.h"
 
@@ -14,10 +17,17 @@ nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
     return text.empty() ? nlohmann::json() : nlohmann::json(text);
   };
   nlohmann::json alerts = nlohmann::json::array();
+  const std::vector<Playbook> stored = read_playbooks(intake.recording.context);
   for (const Alert& alert : payload.alerts) {
     const auto position = intake.rules.position_for(alert.labels);
     const Rule& rule = intake.rules.rule_for(alert.labels);
     const Severity* severity = severity_for(intake.recording.settings, rule, alert.labels);
+    std::set<std::string> playbooks;
+    if (!rule.playbook.empty()) playbooks.insert(rule.playbook);
+    for (const Playbook& playbook : stored) {
+      if (severity != nullptr && runs_at(playbook, intake.recording.settings, severity->name))
+        playbooks.insert(playbook.name);
+    }
     alerts.push_back({{"name", plain_text(alert_name(alert))},
                       {"status", alert.end ? "resolved" : "firing"},
                       {"rule", position ? nlohmann::json(*position) : nlohmann::json()},
@@ -26,7 +36,7 @@ nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
                       {"lead", text_or_null(lead_of(intake, rule))},
                       {"page", text_or_null(comma_list(policies_for(rule, severity)))},
                       {"roles", rule.roles},
-                      {"playbook", text_or_null(rule.playbook)},
+                      {"playbook", text_or_null(comma_list(playbooks))},
                       {"private", rule.is_private},
                       {"workspace", rule.workspace}});
   }

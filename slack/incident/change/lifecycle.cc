@@ -58,12 +58,9 @@ void apply_playbook(Draft& draft, const Playbook& playbook) {
 
 // A playbook that a user has undone runs again only by name.
 void apply_playbooks_of(Draft& draft, std::string_view severity) {
-  const std::string label = to_lower(draft.settings().severity_label(severity));
   for (const Playbook& playbook : draft.situation().playbooks()) {
     const bool fresh = draft.field({FieldKind::kPlaybook, {}, playbook.name}).shown == nullptr;
-    const bool named =
-        playbook.severities.contains(severity) || playbook.severities.contains(label);
-    if (fresh && named) apply_playbook(draft, playbook);
+    if (fresh && runs_at(playbook, draft.settings(), severity)) apply_playbook(draft, playbook);
   }
 }
 
@@ -139,6 +136,11 @@ void change_field(Draft& draft, const FieldId& id, const std::string& value) {
   const Severity* severity = find_severity(draft.settings(), value);
   if (severity != nullptr && !is_alert_source(draft.actor()))
     page_for_setting(draft, severity->page);
+}
+
+bool runs_at(const Playbook& playbook, const Settings& settings, std::string_view severity) {
+  return playbook.severities.contains(severity) ||
+         playbook.severities.contains(to_lower(settings.severity_label(severity)));
 }
 
 void keep_resolution_time(Draft& draft, const std::string& time) {

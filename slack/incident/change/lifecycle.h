@@ -21,6 +21,10 @@ void reopen_incident(Draft& draft);
 void snooze_reminders(Draft& draft, const Snooze& snooze);
 void run_playbook(Draft& draft, const RunPlaybook& run);
 
+// Whether setting the severity with this name runs the playbook.
+[[nodiscard]] bool runs_at(const Playbook& playbook, const Settings& settings,
+                           std::string_view severity);
+
 // If the draft has resolved the incident, dates the resolution at `time`, unless that is empty.
 void keep_resolution_time(Draft& draft, const std::string& time);
 

@@ -41,6 +41,13 @@ TEST(Hooks, NoTwoFeaturesClaimOneKeyOrSection) {
   EXPECT_EQ(hooks.purge_rule("person/U1"), nullptr);
 }
 
+TEST(Hooks, AHealthCheckFindsStoredKeysThatNothingReads) {
+  const Findings findings = app_hooks().health_checks.back().check(nlohmann::json::parse(
+      R"({"keys": [{"key": "incident/playbooks/db"}, {"key": "incident/setings"}]})"));
+  ASSERT_EQ(findings.size(), 1U);
+  EXPECT_TRUE(findings[0].what.ends_with("incident/setings"));
+}
+
 TEST(Hooks, HealthChecksFindNothingInAnotherRoutesResponse) {
   ASSERT_FALSE(app_hooks().health_checks.empty());
   for (const HealthCheck& check : app_hooks().health_checks) {

@@ -92,6 +92,8 @@ TEST(ApiAlertRules, ADryRunShowsTheRuleAndTheResultAndStoresNothing) {
   EXPECT_EQ(try_out(desk.alert("web-1", {{"env", "dev"}}))["action"], "ignored");
   EXPECT_EQ(try_out(desk.ended(alert))["action"], "unmatched");
   EXPECT_EQ(desk.get("/status")["state_hash"], before["state_hash"]);
+  desk.configure("playbooks/major", R"({"severities": ["SEV1"], "tasks": ["call the CTO"]})");
+  EXPECT_EQ(try_out(alert)["alerts"][0]["playbook"], "major");
   EXPECT_EQ(desk.get("/status")["counters"]["alerts_fired"], 0);
   desk.deliver({alert});
   EXPECT_EQ(try_out(alert)["action"], "repeated");
