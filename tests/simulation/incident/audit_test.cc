@@ -12,6 +12,7 @@
 #include "simulation/incident/message_checks.h"
 #include "simulation/incident/notice_tally.h"
 #include "simulation/incident/people_checks.h"
+#include "simulation/incident/record_checks.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/run/run.h"
 
@@ -102,6 +103,31 @@ class IncidentChecks : public testing::Test {
 
   IncidentEvidence evidence = sample_incidents().evidence;
 };
+
+TEST(IncidentRecordChecks, FindAnEarlyNextIncidentAndAMovedResolution) {
+  using slack::incident::EventType;
+  const PlayedIncidents played = play_incidents(R"(
+options nodes=2 incidents=1 length_us=30000000
+0:05.000000 incident user=UI1 channel=CI1 to=a text=/ir declare Outage k1x
+0:08.000000 incident user=UI1 channel=CI1 to=b text=/ir resolve
+0:11.000000 incident user=UI1 channel=CI1 to=a text=/ir reopen
+0:14.000000 incident user=UI1 channel=CI1 to=b text=/ir undo
+0:17.000000 incident user=UI2 channel=CI1 to=a text=/ir declare Outage k5x
+)");
+  ASSERT_EQ(played.failure.value_or(Failure{}).detail, "");
+  const auto violated_without = [&](EventType type) {
+    IncidentEvidence evidence = played.evidence;
+    for (slack::incident::Activity& activity : evidence.incidents.front().handlings) {
+      std::erase_if(activity.events, [&](const auto& event) { return event.type == type; });
+    }
+    Coverage coverage;
+    return check_incident_records(evidence, coverage).value_or(Failure{}).property;
+  };
+  EXPECT_EQ(violated_without(EventType::kResolved),
+            "an incident follows a resolved one in its channel");
+  EXPECT_EQ(violated_without(EventType::kResolutionCorrected),
+            "undoing a reopening restores the time of the resolution");
+}
 
 TEST_F(IncidentChecks, FindAWrongMissingOrRewrittenName) {
   const auto violation = [&] { return check_people(evidence).value_or(Failure{}).property; };
