@@ -167,6 +167,40 @@ test("a long poll that always answers at once does not make the page spin", asyn
   assert.ok(times.length < 20, `${times.length} polls`);
 });
 
+test("with 40 tasks, the status, its form and Acknowledge need no scrolling", async () => {
+  const title = "Checkout fails for more than 5% of requests in Europe";
+  const path = await demo.declare({ title, severity: "1" });
+  const link = `https://grafana.example.com/d/checkout?${"var-host=web&".repeat(30)}to=now`;
+  const tasks = Array.from({ length: 20 }, (_, i) => `add check host ${i}`).join("\n");
+  for (const text of [tasks, tasks, `add see ${link}`, "page checkout"]) {
+    await demo.api(1, "POST", `${path}/commands`, { text });
+  }
+  await demo.api(1, "POST", `${path}/updates`, { text: "We are rolling back.\n".repeat(30) });
+  for (const viewport of [
+    { width: 1280, height: 720 },
+    { width: 390, height: 750 },
+  ]) {
+    const user = await world.openAsOperator(1, path, { viewport });
+    const wanted = [
+      user.page.locator(".facts .phase"),
+      user.role("button", "Acknowledge"),
+      user.role("textbox", "Update"),
+    ];
+    const bar = await user.role("navigation", "Sections").boundingBox();
+    const bottom = bar.y > viewport.height / 2 ? bar.y : viewport.height;
+    for (const locator of wanted) {
+      const { y, height } = await locator.boundingBox();
+      assert.ok(y + height <= bottom, `${locator} ends at ${y + height} of ${bottom}`);
+    }
+    assert.equal(await user.role("link", link).first().getAttribute("href"), link);
+    const width = await user.page.locator("html").evaluate((root) => root.scrollWidth);
+    assert.equal(width, viewport.width);
+    assert.deepEqual(await user.accessibilityFindings(), []);
+    await user.page.close();
+  }
+  await demo.api(1, "POST", `${path}/commands`, { text: "ack" });
+});
+
 test("times, notes and the kind of an incident are corrected", async () => {
   const original = await demo.declare({ title: "Original" });
   const path = await openNewIncident("Corrected");

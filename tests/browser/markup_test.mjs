@@ -9,6 +9,7 @@ const MARKUP =
   "<javascript:alert(3)|click> [click](javascript:alert(4)) javascript:alert(5)";
 const ADDRESS = "https://example.com/runbook?a=1&b=2";
 const marked = (field) => `${field} ${MARKUP}`;
+const drawn = (field) => marked(field).replace("*bold* _it_", "bold it");
 
 let world, demo, tab, incident, alerted;
 
@@ -96,13 +97,34 @@ test("declare form", async () => {
 test("incident", async () => {
   await tab.go(incident);
   await tab.role("heading", `title ${TAG}`).waitFor();
-  await tab.sees(marked("task"), "Tasks");
-  await tab.sees(marked("update"), "Latest update");
+  await tab.sees(drawn("task"), "Tasks");
+  await tab.sees(drawn("update"), "Latest update");
   await tab.sees(`task ${TAG}`, "Timeline"); // The timeline shortens a task's text.
-  for (const field of ["update", "note"]) await tab.sees(marked(field), "Timeline");
+  for (const field of ["update", "note"]) await tab.sees(drawn(field), "Timeline");
   for (const side of ["one side", "other side"]) await tab.sees(marked(side), "Conflicts");
   assert.equal(await tab.role("link", ADDRESS).first().getAttribute("href"), ADDRESS);
   await checkPage();
+});
+
+test("Slack's formatting is drawn, but not inside links and names", async () => {
+  const path = await demo.declare({ title: "Formatted" });
+  const link = "https://example.com/_a_/*b*/c";
+  const text = `*Down _again_* ~old~ \`*x*\` max_conn_age ${link}\n> quoted\n\`\`\`a\n b\`\`\``;
+  await demo.api(1, "POST", `${path}/updates`, { text });
+  await tab.go(path);
+  await tab.sees("max_conn_age", "Latest update");
+  const elements = await tab.page
+    .locator(".latest-update .prose *")
+    .evaluateAll((all) => all.map((each) => `${each.localName} ${each.textContent}`));
+  assert.deepEqual(elements, [
+    "strong Down again",
+    "em again",
+    "s old",
+    "code *x*",
+    `a ${link}`,
+    "blockquote quoted",
+    "pre a\n b",
+  ]);
 });
 
 test("incident of an alert, and its history", async () => {

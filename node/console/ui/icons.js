@@ -13,6 +13,7 @@ const PATHS = {
   close: "m5 5 10 10M15 5 5 15",
   cluster: "M8 2.5h4v4H8zM2.5 13.5h4v4h-4zM13.5 13.5h4v4h-4zM10 6.5V10M4.5 13.5V10h11v3.5",
   conflict: "M10 17v-6L4.5 4.5M10 11l5.5-6.5M4 8V4h4M16 8V4h-4",
+  dash: "M5.5 10h9",
   down: "m6 8 4 4 4-4",
   download: "M10 3v9.5M6 9l4 4 4-4M3.5 16.5h13",
   edit: "m3.5 16.5.8-3.6L13.7 3.5l2.8 2.8-9.4 9.4z",
@@ -31,7 +32,9 @@ const PATHS = {
   search: "M9 3.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 0 0 0-11zM13 13l4 4",
   signOut: "M8 3.5H4v13h4M8.5 10H17M14 6.5l3.5 3.5-3.5 3.5",
   trash: "M3.5 5.5h13M8 3h4M5.5 5.5l.7 11.5h7.6l.7-11.5",
+  twoUp: "m4.5 10 5.5-5.5 5.5 5.5M4.5 16l5.5-5.5 5.5 5.5",
   undo: "M7 4 3.5 7.5 7 11M3.5 7.5H12a4.5 4.5 0 0 1 0 9H8",
+  up: "m4.5 13 5.5-5.5 5.5 5.5",
 };
 
 /** @typedef {keyof typeof PATHS} IconName */

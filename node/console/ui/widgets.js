@@ -2,6 +2,7 @@
 
 import { h } from "./dom.js";
 import { ago, dateTime } from "./format.js";
+import { formatted, unformatted } from "./formatting.js";
 import { icon } from "./icons.js";
 
 /** @import { Resource } from "../api/resource.js" */
@@ -11,22 +12,32 @@ import { icon } from "./icons.js";
 /** @typedef {"neutral" | "accent" | "info" | "success" | "warning" | "danger"} Tone */
 
 const AVATAR_TONES = ["accent", "info", "success", "warning"];
-const WEB_ADDRESS = /(\bhttps?:\/\/[^\s<>"|`\p{Cf}]*[^\s<>"|`\p{Cf}.,;:!?'”’)\]*_])/iu;
 
 /**
- * Shows a user's text. Only http and https addresses become links, and each shows its own target.
+ * Only http and https addresses become links, and each shows its own target.
+ * @type {import("./formatting.js").Dialect}
+ */
+const USER_TEXT = {
+  atom: /\bhttps?:\/\/[^\s<>"|`\p{Cf}]*[^\s<>"|`\p{Cf}.,;:!?'”’)\]*_]/giu,
+  drawAtom: (url) =>
+    URL.canParse(url)
+      ? h("a", { href: url, target: "_blank", rel: "noopener noreferrer" }, url)
+      : url,
+  drawText: (text) => text,
+  codeText: (text) => text,
+};
+
+/**
+ * Shows a user's text as Slack does.
  * @param {string} text
  */
-export function prose(text) {
-  const parts = text
-    .split(WEB_ADDRESS)
-    .map((part, index) =>
-      index % 2 === 1 && URL.canParse(part)
-        ? h("a", { href: part, target: "_blank", rel: "noopener noreferrer" }, part)
-        : part,
-    );
-  return h("span.prose", parts);
-}
+export const prose = (text) => h("span.prose", formatted(text, USER_TEXT));
+
+/**
+ * Shows a user's text with its formatting marks, for comparing versions.
+ * @param {string} text
+ */
+export const verbatim = (text) => h("span.prose", unformatted(text, USER_TEXT));
 
 /**
  * @param {Tone} tone

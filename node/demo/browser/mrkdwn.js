@@ -1,23 +1,14 @@
 // Draws Slack's mrkdwn. Entities are decoded last, so escaped text never becomes markup.
 
 import { h } from "../../console/ui/dom.js";
+import { formatted } from "../../console/ui/formatting.js";
 import { withEmoji } from "./emoji.js";
 import { choose, state, userOf } from "./store.js";
 
-/** @import { Child } from "../../console/ui/dom.js" */
 /** @import { Text } from "./types.js" */
 
 /** @type {Record<string, string>} */
 const ENTITIES = { "&amp;": "&", "&lt;": "<", "&gt;": ">" };
-/** @type {Record<string, string>} */
-const EMPHASIS = { "*": "strong", _: "em", "~": "s" };
-
-// A reference, code, or emphasis that starts and ends at the edge of a word.
-const INLINE = new RegExp(
-  "<(?<reference>[^<>\\n]+)>|`(?<code>[^`\\n]+)`|" +
-    "(?<![\\p{L}\\p{N}])(?<marker>[*_~])(?! )(?<inside>(?:<[^<>\\n]*>|[^<\\n])+?)(?<! )" +
-    "\\k<marker>(?![\\p{L}\\p{N}])",
-  "gu");
 
 /** @type {Record<string, Intl.DateTimeFormatOptions>} */
 const DATE_TOKENS = {
@@ -77,38 +68,16 @@ function reference(inside) {
   return h("a", { href, target: "_blank", rel: "noopener noreferrer" }, label || href);
 }
 
-/**
- * @param {string} text
- * @returns {Child[]}
- */
-function inline(text) {
-  /** @type {Child[]} */
-  const parts = [];
-  let end = 0;
-  for (const match of text.matchAll(INLINE)) {
-    const groups = match.groups ?? {};
-    parts.push(plain(text.slice(end, match.index)));
-    if (groups.reference) parts.push(reference(groups.reference));
-    else if (groups.code) parts.push(h("code", decoded(groups.code)));
-    else parts.push(h(EMPHASIS[groups.marker], inline(groups.inside)));
-    end = match.index + match[0].length;
-  }
-  return [...parts, plain(text.slice(end))];
-}
-
-/** @param {string} text Has no code blocks. */
-function withQuotes(text) {
-  return text.split(/((?:^(?:>|&gt;).*\n?)+)/m).map((part, index) =>
-    index % 2 === 0
-      ? inline(part)
-      : h("blockquote", inline(part.replace(/^(?:>|&gt;) ?/gm, "").trimEnd())));
-}
+/** @type {import("../../console/ui/formatting.js").Dialect} */
+const MRKDWN = {
+  atom: /<[^<>\n]+>/g,
+  drawAtom: (text) => reference(text.slice(1, -1)),
+  drawText: plain,
+  codeText: decoded,
+};
 
 /** @param {string} text */
-export function mrkdwn(text) {
-  return h("div.prose", text.split(/```\n?([^]*?)```\n?/).map((part, index) =>
-    index % 2 === 0 ? withQuotes(part) : h("pre", decoded(part))));
-}
+export const mrkdwn = (text) => h("div.prose", formatted(text, MRKDWN));
 
 /** @param {Text} object */
 export const textView = ({ type, text }) =>

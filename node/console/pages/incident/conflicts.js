@@ -3,7 +3,7 @@
 import { h } from "../../ui/dom.js";
 import { plural } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
-import { badge, button, person, prose, timeAgo } from "../../ui/widgets.js";
+import { badge, button, person, timeAgo, verbatim } from "../../ui/widgets.js";
 
 /** @import { Conflict, Incident } from "../../api/types.js" */
 /** @import { IncidentStore } from "./store.js" */
@@ -27,7 +27,7 @@ function conflictView(store, incident, { field, label, task, version, values }) 
           { key: choice },
           h(
             "div.grow.stack.tight",
-            h("div.row", h("strong", prose(text)), shown && badge("neutral", "Shown now")),
+            h("div.row", h("strong", verbatim(text)), shown && badge("neutral", "Shown now")),
             h("div.row.muted.small", person(by), timeAgo(at)),
           ),
           store.editable &&

@@ -8,12 +8,17 @@ import { badge } from "../../ui/widgets.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { Settings, Severity, Summary } from "../../api/types.js" */
+/** @import { IconName } from "../../ui/icons.js" */
 /** @import { Tone } from "../../ui/widgets.js" */
 
 const SETTINGS_POLL_MS = 60_000;
 
-/** @type {Tone[]} From the highest severity down. */
-const SEVERITY_TONES = ["danger", "warning", "info"];
+/** @type {[Tone, IconName][]} From the highest severity down. */
+const SEVERITY_LOOKS = [
+  ["danger", "alert"],
+  ["warning", "twoUp"],
+  ["info", "up"],
+];
 
 /** @type {Map<string | null, Tone>} */
 const PHASE_TONES = new Map([
@@ -46,7 +51,9 @@ export function loadSettings(signal) {
 export function severityBadge(severity, settings) {
   if (!severity) return null;
   const rank = settings?.severities.findIndex(({ name }) => name === severity.name) ?? -1;
-  return badge(SEVERITY_TONES[rank] ?? "neutral", severity.label);
+  const [tone, shape] = SEVERITY_LOOKS[rank] ?? ["neutral", "dash"];
+  const look = { class: rank === 0 ? `${tone} solid` : tone };
+  return h("span.badge", look, icon(shape), severity.label);
 }
 
 /** @param {string | null} phase */

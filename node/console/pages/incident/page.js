@@ -6,22 +6,13 @@ import { editText } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { duration, secondsBetween } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
-import {
-  banner,
-  button,
-  card,
-  empty,
-  iconButton,
-  loaded,
-  person,
-  prose,
-  timeAgo,
-} from "../../ui/widgets.js";
+import { banner, button, empty, iconButton, loaded } from "../../ui/widgets.js";
 import { conflictsView } from "./conflicts.js";
 import { detailsView } from "./details.js";
 import { historyBar, historyButton } from "./history.js";
 import { channelLabel, markBadge, phaseLabel, severityBadge } from "./labels.js";
 import { pagesView } from "./pages.js";
+import { StatusCard } from "./status.js";
 import { IncidentStore } from "./store.js";
 import { TaskList } from "./tasks.js";
 import { Timeline } from "./timeline.js";
@@ -30,6 +21,7 @@ import { Timeline } from "./timeline.js";
 
 export class IncidentPage {
   #store;
+  #status;
   #tasks;
   #timeline;
 
@@ -40,6 +32,7 @@ export class IncidentPage {
    */
   constructor(signal, id, at) {
     this.#store = new IncidentStore(signal, id, at);
+    this.#status = new StatusCard(this.#store);
     this.#tasks = new TaskList(this.#store);
     this.#timeline = new Timeline(this.#store);
   }
@@ -138,21 +131,15 @@ export class IncidentPage {
 
   /** @param {Incident} incident */
   #body(incident) {
-    const update = incident.latest_update;
     return [
       pagesView(this.#store, incident),
-      !this.#store.at && channelNotice(incident),
-      conflictsView(this.#store, incident),
       h(
         "div.incident-columns",
         h(
           "div.stack",
-          update &&
-            card(
-              "Latest update",
-              h("span.row.muted.small", person(update.by), timeAgo(update.at)),
-              h("p.card-body", prose(update.text)),
-            ),
+          this.#status.view(incident),
+          conflictsView(this.#store, incident),
+          !this.#store.at && channelNotice(incident),
           this.#tasks.view(incident),
           this.#timeline.view(),
         ),

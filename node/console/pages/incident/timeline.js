@@ -1,10 +1,9 @@
-// An incident's timeline, newest first, below the form for updates and notes.
+// An incident's timeline, newest first.
 
 import { h } from "../../ui/dom.js";
-import { submitOnControlEnter } from "../../ui/draft.js";
-import { clock, date, dateTime, titleOf } from "../../ui/format.js";
+import { clock, date, dateTime } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
-import { button, card, formError, loaded, prose, segments, select } from "../../ui/widgets.js";
+import { button, card, loaded, prose } from "../../ui/widgets.js";
 import { noteButtons } from "./corrections.js";
 
 /** @import { TimelineEntry } from "../../api/types.js" */
@@ -32,7 +31,6 @@ const MARKS = [
 export class Timeline {
   #store;
   #shown = ENTRIES_PER_STEP;
-  #phase = "";
 
   /** @param {IncidentStore} store */
   constructor(store) {
@@ -43,74 +41,7 @@ export class Timeline {
     return card(
       "Timeline",
       null,
-      this.#store.editable && this.#composer(),
       loaded(this.#store.timeline, ({ timeline }) => this.#entries(timeline)),
-    );
-  }
-
-  #composer() {
-    const store = this.#store;
-    const draft = store.draft("post");
-    // Stored with the text, so that an unsent note does not come back as an update.
-    const kind = store.draft("post kind");
-    const isNote = kind.text === "note";
-    const time = store.draft("post time");
-    /** @param {string} text */
-    const send = async (text) => {
-      if (isNote) {
-        const at = time.text ? new Date(time.text).toISOString() : undefined;
-        await store.send("POST", "/timeline", { text, at });
-        time.text = "";
-      } else {
-        await store.send("POST", "/updates", { text, phase: this.#phase || undefined });
-        this.#phase = "";
-      }
-    };
-    const phases = (store.settings.data?.phases ?? []).map((name) => [name, titleOf(name)]);
-    return h(
-      "form.composer.stack.tight",
-      { onsubmit: draft.submit(send) },
-      h("textarea.input", {
-        ...draft.input,
-        rows: 2,
-        placeholder: isNote
-          ? "Record a finding on the timeline"
-          : "Tell everyone where things stand",
-        "aria-label": isNote ? "Note" : "Update",
-        "aria-keyshortcuts": "u",
-        onkeydown: submitOnControlEnter,
-      }),
-      formError(draft.error),
-      h(
-        "div.row",
-        segments(
-          "Kind of entry",
-          [
-            ["", "Update"],
-            ["note", "Note"],
-          ],
-          kind.text,
-          (value) => (kind.text = value),
-        ),
-        !isNote &&
-          select(
-            [["", "Keep the phase"], ...phases],
-            this.#phase,
-            (phase) => (this.#phase = phase),
-            { "aria-label": "New phase" },
-          ),
-        isNote &&
-          h(
-            "label.row.muted.small",
-            "Time, if earlier",
-            h("input.input", { ...time.input, type: "datetime-local" }),
-          ),
-        button(isNote ? "Add note" : "Post update", {
-          type: "submit",
-          class: "primary",
-          "aria-disabled": draft.busy,
-        }),
-      ),
     );
   }
 
