@@ -50,7 +50,7 @@ std::string incident_section(const crdt::Document& document, const Incident& inc
 void write_task_buttons(JsonWriter& json, const crdt::Document& document, const Task& task,
                         std::uint32_t number) {
   const std::string target =
-      std::string(task.id) + (number == 0 ? "" : kNumberMark + std::to_string(number));
+      ' ' + std::string(task.id) + (number == 0 ? "" : kNumberMark + std::to_string(number));
   json.begin_object()
       .field("type", "actions")
       .field("block_id", encode(seen_in(document, task.id)));
@@ -58,7 +58,7 @@ void write_task_buttons(JsonWriter& json, const crdt::Document& document, const 
   for (const std::string verb : {"take", "done", "edit"}) {
     json.begin_object().field("type", "button").key("text").begin_object();
     json.field("type", "plain_text").field("text", capitalized(verb)).end_object();
-    json.field("action_id", verb + ' ' + target);
+    json.field("action_id", verb + target);
     json.field("value", verb + ' ' + task.label()).end_object();
   }
   json.end_array().end_object();
