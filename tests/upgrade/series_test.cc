@@ -29,7 +29,10 @@ TEST_F(Upgrade, ASecondIncidentWaitsForTheUpgradeAndSurvivesAReleasedPeer) {
   cluster.set_binary(2, muster_binary());
   cluster.start(2);
   await_convergence(cluster);
-  ASSERT_THAT(run(0, "declare Search is slow\nadd add a replica"), HasSubstr("declared"));
+  await(cluster, "the new version to be announced", [&] {
+    return run(0, "declare Search is slow\nadd add a replica").find("You declared") !=
+           std::string::npos;
+  });
   await_convergence(cluster);
 
   // After a rollback, that peer's commands reach the first incident. It merges nothing.

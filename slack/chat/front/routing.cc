@@ -21,6 +21,12 @@ bool declares_here(const Command& command) {
 
 }  // namespace
 
+// Release 0.1.0 announces no version, so it shows only as a reachable peer that has none.
+bool has_peer_without_series(const FeatureContext& context) {
+  return context.has_older_peer(kSeriesVersion) ||
+         (!context.cluster().partitioned() && !context.all_peers_support(kSeriesVersion));
+}
+
 IncidentRouter::IncidentRouter(Services& services, const SlashCommand& sender)
     : services_(services),
       sender_(sender),
@@ -74,8 +80,7 @@ std::size_t IncidentRouter::position_of_latest_change(std::size_t current) const
 bool IncidentRouter::can_be_followed(std::size_t position) const {
   const crdt::Document& document = document_at(position);
   return read_incident(document, series_[position]).resolved() &&
-         !crdt::is_handled(document, sender_.id) &&
-         !services_.context.has_older_peer(kSeriesVersion);
+         !crdt::is_handled(document, sender_.id) && !has_peer_without_series(services_.context);
 }
 
 ChannelId IncidentRouter::numbered(std::uint32_t number) const {

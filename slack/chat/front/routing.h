@@ -10,6 +10,9 @@
 
 namespace slack::chat {
 
+// Whether some peer would send every request to a channel's first incident.
+[[nodiscard]] bool has_peer_without_series(const FeatureContext& context);
+
 // Every method invalidates document pointers, and none writes.
 class IncidentRouter {
  public:

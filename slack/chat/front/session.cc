@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "slack/chat/front/routing.h"
 #include "slack/incident/change/apply.h"
 #include "slack/incident/links/original.h"
 #include "slack/incident/links/series.h"
@@ -38,7 +39,7 @@ Session::Session(Services& services, SlashCommand sender, const std::string& key
   if (!sender_.channel_id.empty())
     situation_.channel = {sender_.installation(), sender_.channel_id};
   situation_.superseded = is_superseded(context(), situation_.id);
-  situation_.has_older_peer = [this] { return context().has_older_peer(kSeriesVersion); };
+  situation_.has_older_peer = [this] { return has_peer_without_series(context()); };
   situation_.find_original = [this](const std::string& name) {
     return find_original(
         context(), name, situation_.id, sender_.tenant(),
