@@ -11,7 +11,8 @@ if ! "$here/../../../support/npm_install.sh" "$folder" \
   exit 77
 fi
 : >"$folder/exchanges.jsonl"
-MUSTER_API_LOG=$folder/exchanges.jsonl "$1" --gtest_brief=1 --gtest_filter='Api*:Schedules*:PageContacts*'
+MUSTER_API_LOG=$folder/exchanges.jsonl "$1" --gtest_brief=1 \
+  --gtest_filter='Api*:Schedules*:PageContacts*:Corrections*'
 # Node resolves imports from the folder that holds the script.
 cp "$here/openapi.mjs" "$folder"
 node "$folder/openapi.mjs" "$here/../../../../docs/openapi.yaml" "$folder/exchanges.jsonl"
