@@ -115,8 +115,9 @@ std::string wrong_board(const slack::fake::SlackWebApi& slack, node::Store& stor
         bool followed = false;
         for (const slack::fake::ChannelMessage& message : slack.messages(channel)) {
           if (!is_board(message)) continue;
-          if (number_of(message) == id.number()) boards.push_back(&message);
-          followed = followed || number_of(message) == id.number() + 1;
+          const std::uint32_t number = number_of(message);
+          if (number == id.number()) boards.push_back(&message);
+          followed = followed || number == id.number() + 1;
         }
         const std::string found = judge(boards, document, followed, wanted);
         if (!found.empty()) wrong.append(channel).append(" ").append(found);

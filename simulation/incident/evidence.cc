@@ -56,7 +56,7 @@ StoredIncident stored_incident(node::Store& store, const std::string& key) {
   if (!document || !notices || !read) throw std::runtime_error("cannot read " + key);
 
   StoredIncident stored{key, "", false, *std::move(document), *std::move(notices)};
-  const auto state = incident::read_incident(stored.document, *incident::ChannelId::from_key(key));
+  const auto state = stored.state();
   if (state.channel) stored.channel = state.channel->channel;
   stored.merged = state.merged_into || !incident::sources_of(stored.document).empty();
   for (const crdt::Bytes& record : records) {

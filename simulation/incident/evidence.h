@@ -14,6 +14,7 @@
 #include "simulation/plan/plan.h"
 #include "slack/fake/channels/channels.h"
 #include "slack/incident/model/history.h"
+#include "slack/incident/model/incident.h"
 
 namespace simulation {
 
@@ -38,6 +39,7 @@ struct StoredIncident {
   [[nodiscard]] slack::incident::ChannelId id() const {
     return slack::incident::ChannelId::from_key(key).value();
   }
+  [[nodiscard]] slack::incident::Incident state() const { return read_incident(document, id()); }
 };
 
 // Incidents that have followed one another in a channel, the first first.
@@ -90,6 +92,11 @@ struct IncidentEvidence {
   std::map<std::string, StoredPerson> people;
   // What Slack shows, by channel, and by user for DMs.
   std::map<std::string, std::vector<slack::fake::ChannelMessage>> messages;
+
+  // Whether the incident took part in no merge and lost no change.
+  [[nodiscard]] bool is_whole(const StoredIncident& incident) const {
+    return !incident.merged && !lost_documents.contains(incident.key);
+  }
 
   // Groups the incidents whose documents are not empty.
   [[nodiscard]] std::vector<Series> series() const;

@@ -28,18 +28,18 @@ class MessageChecker {
     check_duplicates();
     for (Series series : evidence_.series()) {
       std::erase_if(series, [](const StoredIncident* stored) {
-        return stored->channel.empty() || state_of(*stored).merged_into;
+        return stored->channel.empty() || stored->state().merged_into;
       });
       const auto is_split = [&](const StoredIncident* stored) { return may_be_split(*stored); };
       if (series.empty() || std::ranges::any_of(series, is_split)) continue;
       check_summaries(series);
       const auto is_whole = [&](const StoredIncident* stored) {
-        return !stored->merged && !evidence_.lost_documents.contains(stored->key);
+        return evidence_.is_whole(*stored);
       };
       if (std::ranges::all_of(series, is_whole) && !has_lost_successor(series))
         check_notices(series);
       for (const StoredIncident* stored : series) {
-        const auto incident = state_of(*stored);
+        const auto incident = stored->state();
         if (is_whole(stored) && incident.open()) check_reminders(*stored, incident);
       }
     }
@@ -49,10 +49,6 @@ class MessageChecker {
  private:
   void fail(std::string kind, std::string property, std::string detail) {
     verdict_.fail({std::move(kind), std::move(property), std::move(detail)});
-  }
-
-  static slack::incident::Incident state_of(const StoredIncident& stored) {
-    return slack::incident::read_incident(stored.document, stored.id());
   }
 
   // Whether the only copy of a later incident was destroyed. Its messages remain in Slack.
@@ -195,7 +191,7 @@ class MessageChecker {
       if (has_text(message.blocks, "<#" + channel + '>')) summaries.push_back(message.blocks);
     }
     Series declared = series;
-    std::erase_if(declared, [](const StoredIncident* one) { return !state_of(*one).declared; });
+    std::erase_if(declared, [](const StoredIncident* one) { return !one->state().declared; });
     const std::string count = channel + " has " + std::to_string(summaries.size()) + " for " +
                               std::to_string(declared.size());
     if (evidence_.private_channels.contains(channel)) {
@@ -215,7 +211,7 @@ class MessageChecker {
       return fail("liveness", "a public incident has one summary", count);
     }
     for (const StoredIncident* stored : declared) {
-      const auto is_current = [incident = state_of(*stored)](const auto& blocks) {
+      const auto is_current = [incident = stored->state()](const auto& blocks) {
         return is_current_summary(blocks, incident);
       };
       if (std::ranges::any_of(summaries, is_current)) {

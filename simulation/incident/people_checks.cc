@@ -18,8 +18,7 @@ std::set<std::string> open_participants(const IncidentEvidence& evidence) {
   namespace incident = slack::incident;
   std::set<std::string> users;
   for (const StoredIncident& stored : evidence.incidents) {
-    const auto state =
-        incident::read_incident(stored.document, *incident::ChannelId::from_key(stored.key));
+    const auto state = stored.state();
     if (!state.open() || !state.channel || state.merged_into) continue;
     users.merge(incident::participants_of(stored.document, state));
   }

@@ -31,10 +31,11 @@ class RecordChecker {
   std::optional<Failure> run() {
     for (const Series& series : evidence_.series()) {
       for (std::size_t i = 0; i < series.size(); ++i) {
-        if (!is_whole(*series[i])) continue;
+        if (!evidence_.is_whole(*series[i])) continue;
         check_undone_reopenings(*series[i]);
         check_notes(*series[i]);
-        if (i > 0 && is_whole(*series[i - 1])) check_succession(*series[i - 1], *series[i]);
+        if (i > 0 && evidence_.is_whole(*series[i - 1]))
+          check_succession(*series[i - 1], *series[i]);
       }
     }
     return verdict_.failure();
@@ -43,10 +44,6 @@ class RecordChecker {
  private:
   void fail(std::string property, std::string detail) {
     verdict_.fail({"safety", std::move(property), std::move(detail)});
-  }
-
-  [[nodiscard]] bool is_whole(const StoredIncident& incident) const {
-    return !incident.merged && !evidence_.lost_documents.contains(incident.key);
   }
 
   void check_succession(const StoredIncident& earlier, const StoredIncident& later) {
@@ -131,7 +128,7 @@ class RecordChecker {
     }
     std::erase_if(texts, [&](const auto& note) { return removed.contains(note.first); });
     std::multimap<std::string, std::string> shown;
-    const auto state = slack::incident::read_incident(incident.document, incident.id());
+    const auto state = incident.state();
     for (const auto& moment :
          slack::incident::moments_of({incident.document, state, incident.history},
                                      {slack::incident::Settings::standard()})) {

@@ -2,12 +2,10 @@
 
 #include <algorithm>
 
+#include "slack/api/render.h"
 #include "slack/api/transaction.h"
 #include "slack/incident/change/corrections.h"
 #include "slack/incident/model/notes.h"
-#include "slack/outbound/markup.h"
-#include "slack/outbound/mrkdwn.h"
-#include "slack/users/people.h"
 
 namespace slack::api {
 namespace {
@@ -36,9 +34,8 @@ RouteResponse write_note(const ApiRequest& call, const LoadedIncident& incident,
   const auto note = std::ranges::find_if(
       notes, [&](const RecordedNote& one) { return one.added.subject == change.note; });
   if (note == notes.end()) return error_response(404, "the incident has no such note");
-  // The API shows a mention as "@Ann Lee". Edited text keeps its remaining mentions and links.
-  users::NameCache names(call.context);
-  if (plain) change.text = markup_from_plain(*plain, note->added.after, std::ref(names));
+  Renderer render(call.context, call.settings);
+  if (plain) change.text = render.edited_markup(*plain, note->added.after);
   ApiTransaction transaction(call);
   const auto failure = transaction.run(incident, [&](Draft& draft) {
     if (plain || !note->removed) change_note(draft, change);

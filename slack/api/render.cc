@@ -35,6 +35,10 @@ std::string Renderer::text(std::string_view markup) {
   return to_named_lines(markup, std::ref(names_));
 }
 
+std::string Renderer::edited_markup(std::string_view plain, std::string_view stored) {
+  return markup_from_plain(plain, stored, std::ref(names_));
+}
+
 nlohmann::json Renderer::person(std::string_view id) {
   if (id.empty()) return {};
   const std::string_view name = id.starts_with('@') ? id.substr(1) : names_(id);

@@ -25,6 +25,8 @@ class Renderer {
   [[nodiscard]] nlohmann::json person(std::string_view id);
   // Keeps line feeds.
   [[nodiscard]] std::string text(std::string_view markup);
+  // Reverses text() for an edit of `stored`, so that its remaining mentions and links are kept.
+  [[nodiscard]] std::string edited_markup(std::string_view plain, std::string_view stored);
 
   // Valid as long as the renderer. Also names the incident's channel.
   [[nodiscard]] NameOf names_in(const IncidentSummary& summary);

@@ -7,7 +7,6 @@
 #include "slack/incident/change/corrections.h"
 #include "slack/incident/links/original.h"
 #include "slack/incident/view/change_reply.h"
-#include "slack/users/people.h"
 
 namespace slack::api {
 namespace {
@@ -22,19 +21,6 @@ crdt::RequestId api_request_id(const ApiRequest& call) {
           crdt::request_id_of(
               {actor, request.idempotency_key, request.route.method, path, request.body})
               .low};
-}
-
-// A token has no time zone, so its times are in UTC.
-OffsetAt caller_offset(const ApiRequest& call) {
-  const Caller& caller = call.request.caller;
-  if (caller.user.empty()) return [](crdt::WallTime) { return std::chrono::seconds(0); };
-  for (const auto& [path, person] : users::find_person_entries(call.context, caller.user)) {
-    if (!call.context.utc_offset(person.time_zone, call.context.slack_time())) continue;
-    return [&context = call.context, zone = person.time_zone](crdt::WallTime time) {
-      return context.utc_offset(zone, time).value_or(std::chrono::seconds(0));
-    };
-  }
-  return {};
 }
 
 }  // namespace
@@ -65,8 +51,8 @@ std::optional<RouteResponse> ApiTransaction::find_earlier(const LoadedIncident& 
   return error_response(422, "this Idempotency-Key was used for a different request");
 }
 
-std::optional<RouteResponse> ApiTransaction::run(const LoadedIncident& incident,
-                                                 const Write& write) {
+std::optional<RouteResponse> ApiTransaction::run(const LoadedIncident& incident, const Write& write,
+                                                 OffsetAt sender_offset) {
   id_ = incident.id;
   if (auto refusal = find_earlier(incident)) return refusal;
   changed_ = replayed_;
@@ -81,7 +67,7 @@ std::optional<RouteResponse> ApiTransaction::run(const LoadedIncident& incident,
   situation.history = [&](crdt::WallTime since) {
     return load_history(context, id_, incident.document, since);
   };
-  situation.sender_offset = caller_offset(call_);
+  situation.sender_offset = std::move(sender_offset);
   situation.find_original = [&](const std::string& name) {
     return find_original(
         context, name, id_, {incident.summary.installation},

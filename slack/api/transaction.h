@@ -28,8 +28,9 @@ class ApiTransaction {
   [[nodiscard]] const crdt::RequestId& request() const { return request_; }
 
   // Returns the response for a failure. `write` is skipped if the request has been handled.
-  [[nodiscard]] std::optional<RouteResponse> run(const LoadedIncident& incident,
-                                                 const Write& write);
+  // Only typed clock times need `sender_offset`.
+  [[nodiscard]] std::optional<RouteResponse> run(const LoadedIncident& incident, const Write& write,
+                                                 OffsetAt sender_offset = {});
 
   // These REQUIRE a successful run().
   [[nodiscard]] bool changed() const { return changed_; }

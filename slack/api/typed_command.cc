@@ -6,6 +6,7 @@
 #include "slack/incident/change/apply.h"
 #include "slack/incident/on_call_command.h"
 #include "slack/incident/respond.h"
+#include "slack/users/people.h"
 
 namespace slack::api {
 namespace {
@@ -36,6 +37,19 @@ std::string plain_reply(const ApiRequest& call, const Message& message) {
   return text;
 }
 
+// A token has no time zone, so its times are in UTC.
+OffsetAt caller_offset(const ApiRequest& call) {
+  const Caller& caller = call.request.caller;
+  if (caller.user.empty()) return [](crdt::WallTime) { return std::chrono::seconds(0); };
+  for (const auto& [path, person] : users::find_person_entries(call.context, caller.user)) {
+    if (!call.context.utc_offset(person.time_zone, call.context.slack_time())) continue;
+    return [&context = call.context, zone = person.time_zone](crdt::WallTime time) {
+      return context.utc_offset(zone, time).value_or(std::chrono::seconds(0));
+    };
+  }
+  return {};
+}
+
 }  // namespace
 
 RouteResponse post_command(const ApiRequest& call) {
@@ -57,7 +71,7 @@ RouteResponse post_command(const ApiRequest& call) {
     if (done.refused) return error_response(422, plain_reply(call, done.reply));
     return json_response({{"reply", plain_reply(call, done.reply)}, {"changed", done.changed}});
   }
-  const auto failure = transaction.run(*incident, [&](Draft& draft) {
+  const auto write = [&](Draft& draft) {
     if (std::string why = why_not_runnable(commands.front()); !why.empty())
       draft.refuse({std::move(why)});
     MessageBuilder out;
@@ -67,8 +81,8 @@ RouteResponse post_command(const ApiRequest& call) {
       apply_command(draft, commands[i], i);
     }
     return std::nullopt;
-  });
-  if (failure) return *failure;
+  };
+  if (auto failure = transaction.run(*incident, write, caller_offset(call))) return *failure;
   const std::string reply = plain_reply(call, answer.value_or(transaction.reply()));
   return transaction.finish(
       json_response({{"reply", reply.empty() ? "That has already been done." : reply},

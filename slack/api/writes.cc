@@ -40,13 +40,11 @@ RouteResponse write_fields(const ApiRequest& call, const LoadedIncident& inciden
   return failure ? *failure : transaction.result(200, task);
 }
 
-// The API shows a mention as "@Ann Lee". Edited text keeps its remaining mentions and links.
 std::string edited_markup(const ApiRequest& call, const crdt::Document& document, const FieldId& id,
                           const std::string& plain) {
   const crdt::Leaf* stored = read_field(document, id.path()).shown;
-  users::NameCache names(call.context);
-  return markup_from_plain(plain, stored == nullptr ? "" : value_of(document, id, *stored),
-                           std::ref(names));
+  Renderer render(call.context, call.settings);
+  return render.edited_markup(plain, stored == nullptr ? "" : value_of(document, id, *stored));
 }
 
 Inputs::Text title_in(const ValueReader& value) {

@@ -37,7 +37,7 @@ Outcome list_follow_ups(Session& session) {
       }
       ++shown;
       const FieldId status{FieldKind::kStatus, std::string(task.id)};
-      const SetField done{status, std::string(kDone), version_of(*document, status.path())};
+      const SetField done = set_if_unchanged(*document, status, kDone);
       out.buttons({{"Done", {done, {}, id.number()}},
                    {"Show", {RunText{"show " + task.label()}, {}, id.number()}}});
     }

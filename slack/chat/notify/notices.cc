@@ -112,9 +112,8 @@ bool write_for_channel(MessageBuilder& out, const Turn& turn, Activity activity)
   return true;
 }
 
-Press press_on(const Turn& turn, const FieldId& field, std::string value) {
-  return {SetField{field, std::move(value), version_of(turn.document, field.path())},
-          turn.address().channel};
+Press press_on(const Turn& turn, const FieldId& field, std::string_view value) {
+  return {set_if_unchanged(turn.document, field, value), turn.address().channel};
 }
 
 // Whoever is appointed may not be a member of a private channel, so only the channel is named.

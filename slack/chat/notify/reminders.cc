@@ -40,9 +40,7 @@ void remind_of_lead(Turn& turn, std::vector<Notice>& notices) {
   if (!lead.value().empty()) return;
   const auto write = [&turn](MessageBuilder& out) {
     if (!out.line("⏰ This incident has no lead. Who will take it?")) return false;
-    const FieldId field{FieldKind::kLead};
-    out.buttons({{"Take the lead",
-                  {SetField{field, std::string(kMe), version_of(turn.document, field.path())}}}},
+    out.buttons({{"Take the lead", {set_if_unchanged(turn.document, {FieldKind::kLead}, kMe)}}},
                 true);
     return true;
   };

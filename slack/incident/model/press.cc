@@ -19,6 +19,11 @@ crdt::RequestId request_from_hex(std::string_view hex) {
 
 }  // namespace
 
+SetField set_if_unchanged(const crdt::Document& document, const FieldId& field,
+                          std::string_view value) {
+  return {field, std::string(value), version_of(document, field.path())};
+}
+
 std::string encode(const Press& press) {
   std::string out;
   JsonWriter json(out);

@@ -43,6 +43,10 @@ struct SetField {
   bool operator==(const SetField&) const = default;
 };
 
+// Sets the field unless it changes from what it is in `document` now.
+[[nodiscard]] SetField set_if_unchanged(const crdt::Document& document, const FieldId& field,
+                                        std::string_view value);
+
 struct Press {
   std::variant<Dismiss, RunText, UndoRequest, SetField> action;
   std::string channel{};     // The incident's channel, if the button is shown elsewhere.

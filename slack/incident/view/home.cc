@@ -51,7 +51,7 @@ void write_own_tasks(MessageBuilder& out, const std::string& user,
         continue;
       }
       const FieldId status{FieldKind::kStatus, std::string(task.id)};
-      const SetField done{status, std::string(kDone), version_of(entry.document, status.path())};
+      const SetField done = set_if_unchanged(entry.document, status, kDone);
       out.buttons({{"Done", {done, channel, entry.id.number()}},
                    {"Edit", {RunText{"edit " + task.label()}, channel, entry.id.number()}}});
     }

@@ -25,11 +25,12 @@ inline constexpr std::size_t kListedCharsMax = 300;  // Of a task's text in a li
 [[nodiscard]] std::vector<std::string> conflict_lines(const crdt::Document& document,
                                                       const Settings& settings);
 
+// Heads a message about an incident that is no longer its channel's current one.
+[[nodiscard]] std::string earlier_incident_heading(const Incident& incident);
+
 // "🚨 *SEV2 · Checkout is down*". REQUIRES a declared incident, as do the next two.
 [[nodiscard]] std::string incident_headline(const Incident& incident, const Settings& settings);
 // "Investigating · Lead: <@U1> · Declared today 14:05".
-// Heads a message about an incident that is no longer its channel's current one.
-[[nodiscard]] std::string earlier_incident_heading(const Incident& incident);
 [[nodiscard]] std::string incident_facts(const Incident& incident);
 // The latest status update with its author and time, or "" if there is none.
 [[nodiscard]] std::string update_line(const Incident& incident);
