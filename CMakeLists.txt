@@ -46,6 +46,7 @@ pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc)
 pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(UTF8PROC REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-0.1)
+pkg_check_modules(CMARK REQUIRED IMPORTED_TARGET libcmark-gfm)
 pkg_check_modules(EDIT REQUIRED IMPORTED_TARGET libedit)
 pkg_check_modules(SECCOMP REQUIRED IMPORTED_TARGET libseccomp)
 pkg_check_modules(CODECS REQUIRED IMPORTED_TARGET
@@ -99,7 +100,7 @@ muster_sources(slack_sources slack)
 muster_sources(fake_slack_sources slack/fake)
 list(REMOVE_ITEM slack_sources ${fake_slack_sources})
 muster_library(slack "${slack_sources}" crdt OpenSSL::Crypto nlohmann_json::nlohmann_json
-               PkgConfig::UTF8PROC PkgConfig::YAML)
+               PkgConfig::CMARK PkgConfig::UTF8PROC PkgConfig::YAML)
 muster_library(fake_slack "${fake_slack_sources}" slack)
 
 include(node/web/embed.cmake)

@@ -5,11 +5,13 @@
 #include "slack/alerts/feature.h"
 #include "slack/api/feature.h"
 #include "slack/chat/feature.h"
+#include "slack/directory/feature.h"
 #include "slack/install/feature.h"
 #include "slack/json/json_reader.h"
 #include "slack/models/feature.h"
 #include "slack/paging/feature.h"
 #include "slack/persona/feature.h"
+#include "slack/sign_on/feature.h"
 #include "slack/webhooks/feature.h"
 
 namespace slack {
@@ -50,6 +52,8 @@ Features make_features(const std::vector<WebhookEndpoint>& webhooks) {
   features.push_back(alerts::make_alert_feature());
   webhooks::add_features(features, webhooks);
   features.push_back(paging::make_feature());
+  features.push_back(directory::make_feature());
+  features.push_back(sign_on::make_feature());
   features.push_back(persona::make_feature());
   features.push_back(install::make_feature(scopes_of(features)));  // Must stay last.
   return features;

@@ -76,6 +76,7 @@ enum class Bug {
   kStandbySendsAtOnce,
   kRetryReachesNextIncident,
   kUndoMovesResolution,
+  kPostmortemVersionDropped,
   // node/
   kIdPerStore,
   kEffectsBeforeCommit,

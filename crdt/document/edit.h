@@ -42,6 +42,9 @@ class Edit {
   // nothing to be written to its path.
   void remove(const HandledMark& mark);
 
+  // Lets a leaf that an earlier operation of this Edit has replaced live on as a sibling.
+  void keep(const Dot& dot) { std::erase(killed_, dot); }
+
   // What this Edit has written to `path` so far, or nullptr: for values that build on themselves.
   [[nodiscard]] const Leaf* written(std::string_view path) const;
 

@@ -35,6 +35,12 @@ class PendingRemoval;
 struct AdminRequest;
 struct AdminRoute;
 
+// Whether this peer can reach Slack.
+struct SlackState {
+  bool unreachable = false;
+  std::vector<std::string_view> waiting{};  // The kinds of work that wait for it meanwhile.
+};
+
 // What a handler may use of the Replica, for as long as it runs.
 struct AdminContext {
   const crdt::Now& now;
@@ -62,6 +68,7 @@ struct AdminContext {
   std::function<void(std::uint64_t seq, HttpReply)> hold_reply;
   std::function<std::string()> draw_secret;
   std::function<slack::ClusterView()> cluster;
+  std::function<SlackState()> slack_state;  // May send a probe, whose result a later call returns.
 };
 
 struct AdminRequest {

@@ -32,32 +32,15 @@ crdt::Result<StoredSettings> read_stored_settings(crdt::Repository& repository) 
       if (!document) return document.error();
       const auto value = slack::parse_json(config_value(*document).value_or("null"));
       stored[key] = {value.value_or(nlohmann::json()),
-                     describe_config(key, *document).contains("conflict")};
+                     slack::child(describe_config(key, *document), "conflict")};
     }
   }
   return stored;
 }
 
-slack::PeerView view_of_peer(AdminContext& context) {
-  const auto utc_offset = [&lookup = context.config.utc_offset](const std::string& zone,
-                                                                crdt::WallTime time) {
-    return lookup ? lookup(zone, time) : std::nullopt;
-  };
-  return {context.now.wall,
-          context.config.app,
-          utc_offset,
-          [&context](const std::string& key) { return context.repository.copy_of(key); },
-          [&context](std::string_view prefix) {
-            return context.repository.document_keys(prefix, {}, SIZE_MAX);
-          },
-          [&context](std::string_view feature, std::uint16_t version) {
-            return context.peer != nullptr && context.peer->knows_older(feature, version);
-          }};
-}
-
 crdt::Result<void> check_apply_query(const slack::Form& query) {
-  auto known =
-      check_parameters(query, {"dry_run", "prune", "user", "file", "message", "wait", "timeout"});
+  auto known = check_parameters(
+      query, {"dry_run", "prune", "user", "file", "message", "if_version", "wait", "timeout"});
   if (!known) return known;
   for (const std::string flag : {"dry_run", "prune"}) {
     if (query.has(flag) && query.at(flag) != "true" && query.at(flag) != "false") {
@@ -77,7 +60,7 @@ std::string apply_author(const AdminRequest& request) {
                                              : request.http.reported_user);
   user.resize(std::min(user.size(), kApplyUserBytesMax));
   std::erase_if(user, [](char c) { return c < ' ' || c > '~'; });
-  const std::string author = request.token.name + (user.empty() ? "" : " (" + user + ')');
+  const std::string author = request.caller.name + (user.empty() ? "" : " (" + user + ')');
   return author.substr(0, crdt::kAuthorBytesMax);
 }
 
@@ -171,6 +154,46 @@ crdt::Result<std::vector<std::string>> config_warnings(AdminContext& context,
   return std::vector{unknown_key_warning(key)};
 }
 
+slack::PeerView view_of_peer(AdminContext& context) {
+  const auto utc_offset = [&lookup = context.config.utc_offset](const std::string& zone,
+                                                                crdt::WallTime time) {
+    return lookup ? lookup(zone, time) : std::nullopt;
+  };
+  return {context.now.wall,
+          context.config.app,
+          utc_offset,
+          [&context](const std::string& key) { return context.repository.copy_of(key); },
+          [&context](std::string_view prefix) {
+            return context.repository.document_keys(prefix, {}, SIZE_MAX);
+          },
+          [&context](std::string_view feature, std::uint16_t version) {
+            return context.peer != nullptr && context.peer->knows_older(feature, version);
+          }};
+}
+
+void serve_section(AdminContext& context, const AdminRequest& request) {
+  const std::string section(request.query.at("section"));
+  const auto& keys = slack::app_hooks().shared_keys;
+  const auto shared = std::ranges::find(keys, section, &slack::SharedKey::section);
+  if (section.empty() || shared == keys.end()) {
+    return refuse(context, request, 400, "\"section\" must name a section of `muster apply`");
+  }
+  const auto stored = read_stored_settings(context.repository);
+  if (!stored) return refuse(context, request, 503, stored.error().message);
+  const StoredSettings chosen = stored_sections({{section, nullptr}}, *stored);
+  nlohmann::json value = nlohmann::json::object();
+  nlohmann::json conflicts = nlohmann::json::array();
+  for (const auto& [key, one] : chosen) {
+    (shared->is_family() ? value[key.substr(shared->key.size())] : value) = one.value;
+    for (nlohmann::json rival : one.rivals) {
+      rival["key"] = key;
+      conflicts.push_back(std::move(rival));
+    }
+  }
+  answer(context, request,
+         {{"value", value}, {"conflicts", conflicts}, {"version", settings_version(chosen)}});
+}
+
 void serve_apply(AdminContext& context, const AdminRequest& request) {
   const auto refuse_file = [&](int status, const crdt::Error& error) {
     refuse(context, request, status, error.message + "; nothing was applied");
@@ -187,6 +210,10 @@ void serve_apply(AdminContext& context, const AdminRequest& request) {
   if (!file) return refuse_file(400, file.error());
   const auto stored = read_stored_settings(context.repository);
   if (!stored) return refuse_file(503, stored.error());
+  if (request.query.has("if_version") &&
+      request.query.at("if_version") != settings_version(stored_sections(*file, *stored))) {
+    return refuse_file(409, crdt::Error("someone has changed these settings since you read them"));
+  }
   const slack::PeerView peer = view_of_peer(context);
   const auto plan = plan_apply(*file, *stored, request.query.at("prune") == "true", &peer);
   if (!plan) return refuse_file(400, plan.error());

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "node/admin/api.h"
+#include "slack/hooks/hooks.h"
 
 namespace node {
 
@@ -14,6 +15,11 @@ namespace node {
                                                                      const std::string& key,
                                                                      const nlohmann::json& value);
 
+// Valid as long as the context.
+[[nodiscard]] slack::PeerView view_of_peer(AdminContext& context);
+
+// Returns one section of a file for `muster apply`, and the `if_version` that protects it.
+void serve_section(AdminContext& context, const AdminRequest& request);
 void serve_apply(AdminContext& context, const AdminRequest& request);
 
 }  // namespace node

@@ -10,6 +10,7 @@
 #include "slack/features.h"
 #include "slack/json/json_reader.h"
 #include "slack/json/value_reader.h"
+#include "slack/text/sha256.h"
 
 namespace node {
 namespace {
@@ -27,7 +28,7 @@ crdt::Result<void> plan_key(const std::string& key, const std::string& path,
   }
   const auto found = stored.find(key);
   const StoredSetting current = found == stored.end() ? StoredSetting{} : found->second;
-  if (current.value != value || current.in_conflict) {
+  if (current.value != value || !current.rivals.is_null()) {
     plan.changes.push_back({key, path, current.value, value});
   }
   return {};
@@ -128,6 +129,23 @@ crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file, const StoredSetti
     }
   }
   return plan;
+}
+
+StoredSettings stored_sections(const nlohmann::json& file, const StoredSettings& stored) {
+  StoredSettings chosen;
+  for (const slack::SharedKey& shared : apply_sections()) {
+    if (slack::member(file, shared.section) == nullptr) continue;
+    for (const auto& entry : stored) {
+      if (shared.covers(entry.first) && !entry.second.value.is_null()) chosen.insert(entry);
+    }
+  }
+  return chosen;
+}
+
+std::string settings_version(const StoredSettings& stored) {
+  nlohmann::json all = nlohmann::json::object();
+  for (const auto& [key, one] : stored) all[key] = nlohmann::json::array({one.value, one.rivals});
+  return slack::sha256_hex(slack::json_text(all)).substr(0, 32);
 }
 
 nlohmann::json differences(const PlannedChange& change) {

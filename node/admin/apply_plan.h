@@ -18,7 +18,7 @@ inline constexpr std::size_t kApplyFileBytesMax = 120 << 10;
 
 struct StoredSetting {
   nlohmann::json value;
-  bool in_conflict = false;
+  nlohmann::json rivals{};  // The values that were set concurrently, or null.
 };
 
 using StoredSettings = std::map<std::string, StoredSetting>;  // By config key.
@@ -42,6 +42,12 @@ struct ApplyPlan {
 [[nodiscard]] crdt::Result<ApplyPlan> plan_apply(const nlohmann::json& file,
                                                  const StoredSettings& stored, bool prune,
                                                  const slack::PeerView* peer = nullptr);
+
+// Returns the stored keys that belong to the sections of a file.
+[[nodiscard]] StoredSettings stored_sections(const nlohmann::json& file,
+                                             const StoredSettings& stored);
+// Returns a hash of the values, which is equal on peers that agree.
+[[nodiscard]] std::string settings_version(const StoredSettings& stored);
 
 // Returns {path, before, after} for each value that differs, descending into objects.
 [[nodiscard]] nlohmann::json differences(const PlannedChange& change);

@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include "node/admin/apply.h"
 #include "node/admin/grants.h"
 #include "slack/feature/route.h"
+#include "slack/feature/web_page.h"
+#include "slack/oncall/roster.h"
 
 namespace node {
 namespace {
@@ -26,6 +29,8 @@ std::optional<AccessRefusal> identify_session(AdminContext& context, const HttpR
     return AccessRefusal{401,
                          "this sign-in has ended, or has not reached this peer; sign in again"};
   }
+  if (is_deactivated(context, session->caller))
+    return AccessRefusal{401, std::string(kDeactivatedRefusal)};
   if (http.method != "GET" && !http.csrf) return AccessRefusal{403, std::string(kCsrfRefusal)};
   identity.caller = session->caller;
   return std::nullopt;
@@ -52,6 +57,11 @@ bool token_still_granted(AdminContext& context, const slack::SignIn& session) {
   return is_granted(context.repository, token);
 }
 
+bool is_deactivated(AdminContext& context, const slack::Caller& caller) {
+  return !caller.user.empty() &&
+         slack::oncall::Roster(view_of_peer(context)).is_deactivated(caller.user);
+}
+
 bool knows_grants(AdminContext& context) {
   return context.unfit.empty() && context.repository.document(std::string(kGrantsKey)).has_value();
 }
@@ -61,12 +71,7 @@ std::optional<AdminToken> find_valid_token(AdminContext& context, std::string_vi
 }
 
 std::optional<slack::Credential> session_credential(const HttpRequest& http) {
-  const std::string cookies = "; " + http.cookie;
-  const std::string start = "; " + std::string(kSessionCookie) + '=';
-  const std::size_t at = cookies.find(start);
-  if (at == std::string::npos) return std::nullopt;
-  const std::string_view rest = std::string_view(cookies).substr(at + start.size());
-  return slack::Credential::parse(rest.substr(0, rest.find(';')));
+  return slack::Credential::parse(slack::cookie_in(http.cookie, kSessionCookie));
 }
 
 std::optional<AccessRefusal> identify(AdminContext& context, const HttpRequest& http,

@@ -37,6 +37,9 @@ struct AccessRefusal {
 
 // A session that began with a granted token ends when that token is revoked.
 [[nodiscard]] bool token_still_granted(AdminContext& context, const slack::SignIn& session);
+// Whether an operator or Slack has deactivated the user. That ends their sessions.
+[[nodiscard]] bool is_deactivated(AdminContext& context, const slack::Caller& caller);
+inline constexpr std::string_view kDeactivatedRefusal = "this account is deactivated";
 [[nodiscard]] std::optional<slack::Credential> session_credential(const HttpRequest& http);
 
 // Fills in `identity`, or returns why the request is refused. Cookies count only below

@@ -213,7 +213,7 @@ void change(AdminContext& context, const AdminRequest& request, const crdt::Docu
   const std::string key(kGrantsKey);
   const std::string id = to_string(request.http.uuid);
   crdt::Edit edit(
-      grants, context.repository.run(), {crdt::request_id_of({"admin", id}), request.token.name},
+      grants, context.repository.run(), {crdt::request_id_of({"admin", id}), request.caller.name},
       {context.now.wall.time_since_epoch().count()}, context.repository.previous_context(key));
   write(edit);
   crdt::Change whole{{}, records};
@@ -243,6 +243,27 @@ std::optional<AdminToken> find_valid_grant(crdt::Repository& repository, const s
     return opens ? std::move(token) : std::nullopt;
   }
   return std::nullopt;
+}
+
+// `said` has further members of the response.
+void grant_token(AdminContext& context, const AdminRequest& request, const json& body, json said) {
+  if (const auto why = why_unwritable(context); !why.empty())
+    return refuse(context, request, 503, why);
+  const std::string name = text_in(body, "name");
+  const bool revoked = revocations_of(context.repository, name).any();
+  const crdt::Document* grants = read_grants(context, request);
+  if (grants == nullptr) return;
+  if (const auto fault = fault_of_grant(body, *grants, revoked)) {
+    return refuse(context, request, fault->status, fault->why);
+  }
+  const std::string role = text_in(body, "role");
+  const TokenHash hash = *hash_in(text_in(body, "hash"));
+  const slack::AuditEvent event{"token.grant", name, {{"role", role}}};
+  said.update({{"name", name}, {"role", role}});
+  change(context, request, *grants, std::move(said), {}, event, [&](crdt::Edit& edit) {
+    kWho.grant(edit, name);
+    token_of(name).write(edit, role + " " + crdt::to_hex(gossip::view_of(hash)));
+  });
 }
 
 }  // namespace
@@ -291,23 +312,14 @@ void serve_admins(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_grant(AdminContext& context, const AdminRequest& request) {
-  if (const auto why = why_unwritable(context); !why.empty())
-    return refuse(context, request, 503, why);
-  const std::string name = text_in(request.body, "name");
-  const bool revoked = revocations_of(context.repository, name).any();
-  const crdt::Document* grants = read_grants(context, request);
-  if (grants == nullptr) return;
-  if (const auto fault = fault_of_grant(request.body, *grants, revoked)) {
-    return refuse(context, request, fault->status, fault->why);
-  }
-  const std::string role = text_in(request.body, "role");
-  const TokenHash hash = *hash_in(text_in(request.body, "hash"));
-  const slack::AuditEvent event{"token.grant", name, {{"role", role}}};
-  change(context, request, *grants, {{"name", name}, {"role", role}}, {}, event,
-         [&](crdt::Edit& edit) {
-           kWho.grant(edit, name);
-           token_of(name).write(edit, role + " " + crdt::to_hex(gossip::view_of(hash)));
-         });
+  grant_token(context, request, request.body, json::object());
+}
+
+void serve_new_token(AdminContext& context, const AdminRequest& request) {
+  const std::string token = text_in(request.body, "name") + '.' + context.draw_secret();
+  json body = request.body;
+  body["hash"] = crdt::to_hex(gossip::view_of(hash_token(token)));
+  grant_token(context, request, body, {{"token", token}});
 }
 
 void serve_revoke(AdminContext& context, const AdminRequest& request) {

@@ -49,6 +49,8 @@ inline constexpr std::size_t kGrantsMax = 1'000;
 
 void serve_admins(AdminContext& context, const AdminRequest& request);
 void serve_grant(AdminContext& context, const AdminRequest& request);
+// Like serve_grant(), but this peer draws the token and returns it.
+void serve_new_token(AdminContext& context, const AdminRequest& request);
 void serve_revoke(AdminContext& context, const AdminRequest& request);
 
 }  // namespace node

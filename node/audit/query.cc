@@ -18,7 +18,7 @@ constexpr std::string_view kAuditActions[] = {
     "config.apply",   "config.delete", "config.set",    "data.import",     "forget.before",
     "forget.channel", "model.replay",  "peer.activate", "peer.drain",      "peer.invite",
     "peer.remove",    "peer.update",   "peer.withdraw", "persona.onboard", "persona.picture",
-    "persona.remove", "signin.revoke", "token.grant",   "token.revoke"};
+    "persona.remove", "signin.link",   "signin.revoke", "token.grant",     "token.revoke"};
 
 // `filter` is an action or the part before or after its dot.
 bool selects_action(std::string_view filter, std::string_view action) {

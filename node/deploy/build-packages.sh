@@ -22,6 +22,8 @@ libjemalloc-dev: the memory allocator
 liblmdb-dev: the store
 nlohmann-json3-dev: JSON
 libyaml-dev: YAML in files that people edit
+libcmark-gfm-dev: Markdown in postmortems
+libcmark-gfm-extensions-dev: tables in Markdown
 libutf8proc-dev: Unicode normalization of commands
 libsodium-dev: cryptography between peers
 libseccomp-dev: restricts system calls of the picture worker and after dropping root privileges

@@ -22,6 +22,11 @@ crdt::WallTime response_date(const HttpAnswer& answer) {
   return crdt::WallTime(std::chrono::seconds(seconds > 0 && seconds < kYear10000 ? seconds : 0));
 }
 
+// The OAuth methods carry the client secret in their body, and api.test is open to anyone.
+bool needs_token(std::string_view method) {
+  return !method.starts_with("oauth.") && method != slack::kTestApi;
+}
+
 FormPart image_part(std::string image) {
   const std::string type(slack::picture_media_type(image));
   return {"image", std::move(image), type == "image/png" ? "photo.png" : "photo.jpg", type};
@@ -65,7 +70,7 @@ void SlackClient::call(ApiCall call) {
           io_, [this, id = call.call, why] { on_answer_({.call = id, .unsent = true}, why); });
     }
     request.url = std::move(call.url);
-  } else if (!call.method.starts_with("oauth.")) {  // These carry the client secret in their body.
+  } else if (needs_token(call.method)) {
     request.bearer_token = call.token.empty() ? token_ : call.token;
     if (request.bearer_token.empty()) {
       return boost::asio::post(io_, [this, id = call.call] {

@@ -39,7 +39,7 @@ crdt::Result<std::uint64_t> AdminEndpoint::apply(const crdt::Change& change) {
 }
 
 void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
-                          std::function<Status()> status) {
+                          std::function<Status()> status, std::function<SlackState()> slack_state) {
   const auto answer_when_held = [this, &now](const AdminRequest& request, std::uint64_t seq,
                                              const WriteConcern& concern, nlohmann::json body) {
     const bool waits = pending_.size() < kPendingMax;
@@ -67,7 +67,8 @@ void AdminEndpoint::serve(const crdt::Now& now, const HttpRequest& http,
       removal_,
       [this](std::uint64_t seq, HttpReply reply) { held_.send_after(seq - 1, std::move(reply)); },
       [this] { return core_.draw_secret(); },
-      [this] { return cluster_view(core_); }};
+      [this] { return cluster_view(core_); },
+      std::move(slack_state)};
   if (serve_admin(context, http)) return;
   ++core_.counters.admin_refused;
   core_.note(Level::kWarning, http.uuid, "refused an admin request without a valid token");

@@ -19,7 +19,8 @@ class AdminEndpoint {
  public:
   AdminEndpoint(ReplicaCore& core, FeatureRoutes& routes, HeldReplies& held);
 
-  void serve(const crdt::Now& now, const HttpRequest& http, std::function<Status()> status);
+  void serve(const crdt::Now& now, const HttpRequest& http, std::function<Status()> status,
+             std::function<SlackState()> slack_state);
   void cancel(ExchangeId exchange);
   // Advances the removal of a peer. Call in every batch, before gossip ends it.
   void tick(const crdt::Now& now);

@@ -71,7 +71,8 @@ class Replica::Impl {
     if (health_.serve(now, request)) return;
     refusals_.watch(request);
     if (request.listener == Listener::kAdmin) {
-      return admin_.serve(now, request, [&] { return status(now); });
+      return admin_.serve(
+          now, request, [&] { return status(now); }, [&] { return slack_state(now); });
     }
     if (routes_.serve(request)) return;
     core_.reply(request, 404, "Not found.\n", "text/plain");
@@ -172,6 +173,18 @@ class Replica::Impl {
       if (warning) ++core_.counters.peer_warnings;
       core_.note(warning ? Level::kWarning : Level::kInfo, {}, std::move(notice.text));
     }
+  }
+
+  SlackState slack_state(const Now& now) {
+    SlackState state{calls_.is_unreachable(now.steady)};
+    if (!state.unreachable) return state;
+    for (const auto& host : features_) {
+      if (host->manifest().bot_scopes.empty()) continue;  // It does not call Slack.
+      const slack::Backlog backlog = host->feature().backlog();
+      if (backlog.channels.count > 0) state.waiting.emplace_back("channels");
+      if (backlog.waiting > 0) state.waiting.push_back(host->manifest().name);
+    }
+    return state;
   }
 
   Status status(const Now& now) {

@@ -14,6 +14,8 @@ constexpr int kFailuresToStepAside = 3;
 constexpr std::chrono::seconds kAsideMin{1};
 // Each return of a peer that still fails delays work by a few seconds.
 constexpr std::chrono::minutes kAsideMax{10};
+constexpr int kUnansweredForOutage = 2;
+constexpr std::chrono::seconds kSlackProbeEvery{5};  // While a console is open.
 
 // Nothing retries a view, so this is the only trace. Slack's details name the invalid field.
 std::string view_failure_text(const slack::CallTarget& target, const slack::ApiOutcome& outcome,
@@ -79,6 +81,14 @@ bool SlackCalls::call(crdt::Instant now, const slack::CallTarget& target,
 void SlackCalls::complete(const crdt::Now& now, const ApiAnswer& answer) {
   using slack::ApiVerdict;
   const auto entry = in_flight_.extract(answer.call);
+  const bool probed = probe_ == answer.call;
+  if (probed) probe_.reset();
+  if (entry || probed) {
+    const bool answered = !answer.unsent && answer.status > 0 && answer.status < 500;
+    unanswered_in_a_row_ = answered ? 0 : std::min(unanswered_in_a_row_ + 1, kUnansweredForOutage);
+    // A first failure is checked at once.
+    probe_at_ = unanswered_in_a_row_ == 1 ? now.steady : now.steady + kSlackProbeEvery;
+  }
   if (!entry) return;
   const auto& [target, configured_token, on_result] = entry.mapped();
   auto outcome = answer.unsent        ? slack::ApiOutcome{ApiVerdict::kUnsent, "not sent"}
@@ -124,6 +134,16 @@ void SlackCalls::track_outage(crdt::Instant now, const OutageKey& key, const std
   if (outage.failures == 0 && !channel.empty() && channel == outage.first_channel) return;
   if (outage.until > now) return;  // Concurrent calls count as one failure.
   outage.until = now + slack::work::backoff(++outage.failures, kProbeIntervalMax);
+}
+
+// The probe needs no token, and says nothing about this peer's fitness to own work.
+bool SlackCalls::is_unreachable(crdt::Instant now) {
+  if (!enabled()) return false;
+  if (!probe_ && now >= probe_at_) {
+    probe_ = draw_id();
+    core_.effects.calls.push_back({*probe_, "", slack::kTestApi, "{}", ""});
+  }
+  return unanswered_in_a_row_ == kUnansweredForOutage;
 }
 
 bool SlackCalls::steps_aside(crdt::Instant now) {

@@ -42,6 +42,10 @@ class SlackCalls {
   // example through a broken proxy or with an outdated token. Call it once per batch.
   [[nodiscard]] bool steps_aside(crdt::Instant now);
 
+  // Whether the latest calls got no answer. Only the owner of some work calls Slack, so this sends
+  // a probe if this peer has no recent result.
+  [[nodiscard]] bool is_unreachable(crdt::Instant now);
+
   void add_to(Status& status) const;
 
   // Call at the end of every batch, before the features tick.
@@ -75,6 +79,9 @@ class SlackCalls {
   std::map<OutageKey, Outage> outages_;
   int failures_in_a_row_ = 0;  // Of the transport or the configured bot token.
   std::optional<crdt::Instant> aside_since_;
+  int unanswered_in_a_row_ = 0;
+  crdt::Instant probe_at_ = crdt::Instant::min();
+  std::optional<ApiCallId> probe_;  // In flight.
   std::uint64_t sent_ = 0;
   std::uint64_t rate_limited_ = 0;
   std::uint64_t unanswered_ = 0;

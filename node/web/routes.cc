@@ -2,6 +2,9 @@
 
 #include <array>
 
+#include "node/admin/apply.h"
+#include "node/admin/apply_plan.h"
+#include "node/admin/grants.h"
 #include "node/findings/peers.h"
 #include "node/findings/status.h"
 #include "node/web/embedded.h"
@@ -64,6 +67,8 @@ constexpr std::array kWebRoutes{
     AdminRoute{"GET", "/api/v1/openapi.yaml", Access::kOpen, "Describe the API", serve_openapi},
     AdminRoute{"GET", "/api/v1/cluster", Access::kReader,
                "Show this peer's status and health findings", serve_cluster},
+    AdminRoute{"GET", "/api/v1/sign-in", Access::kOpen, "List the ways to sign in",
+               serve_sign_in_methods},
     AdminRoute{"POST", "/api/v1/session", Access::kOpen, "Sign in: {token} or {link}",
                serve_sign_in},
     AdminRoute{"GET", "/api/v1/session", Access::kViewer, "Show the caller and this peer's state",
@@ -73,6 +78,16 @@ constexpr std::array kWebRoutes{
                serve_sign_ins},
     AdminRoute{"DELETE", "/api/v1/sign-ins/", Access::kOperator,
                "End all sessions of a user or a token; ?wait=local|N|all", serve_revoke_sign_ins},
+    AdminRoute{"GET", "/api/v1/configuration", Access::kOperator,
+               "Read a section of the settings; ?section=NAME", serve_section},
+    AdminRoute{"POST", "/api/v1/configuration", Access::kOperator,
+               "Apply settings, as /apply does; ?if_version=V", serve_apply, kApplyFileBytesMax,
+               BodyFormat::kRaw},
+    AdminRoute{"GET", "/api/v1/tokens", Access::kOperator, "List the granted tokens", serve_admins},
+    AdminRoute{"POST", "/api/v1/tokens", Access::kOperator, "Grant a new token: {name, role}",
+               serve_new_token},
+    AdminRoute{"POST", "/api/v1/tokens/revoke", Access::kOperator, "Revoke a token: {name}",
+               serve_revoke},
 };
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "node/web/sessions.h"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 #include "node/admin/audit.h"
@@ -16,6 +17,9 @@ namespace {
 using slack::SignInKind;
 
 constexpr std::size_t kSubjectsPerPage = 500;
+constexpr std::chrono::days kSessionRenewedEvery{1};
+// The longest that browsers allow. The stored session decides when a sign-in ends.
+constexpr std::chrono::days kSessionCookieLifetime{400};
 
 // Returns the change's log row. `event` is read after `write` has run.
 crdt::Result<std::uint64_t> edit_sign_ins(AdminContext& context, const AdminRequest& request,
@@ -55,7 +59,9 @@ nlohmann::json describe_caller(const slack::Caller& caller) {
 
 nlohmann::json describe_session(AdminContext& context, const slack::Caller& caller) {
   const slack::ClusterView cluster = context.cluster();
+  const SlackState slack = context.slack_state();
   return {{"user", describe_caller(caller)},
+          {"slack", {{"unreachable", slack.unreachable}, {"waiting", slack.waiting}}},
           {"peer",
            {{"name", context.config.name},
             {"peers", cluster.peers},
@@ -80,7 +86,7 @@ void start_session(AdminContext& context, const AdminRequest& request, slack::Si
                             kJson,
                             slack::json_text(describe_session(context, session.caller)),
                             false,
-                            {cookie_header(request, cookie.text(), slack::kSessionLifetime)}});
+                            {cookie_header(request, cookie.text(), kSessionCookieLifetime)}});
 }
 
 void sign_in_with_token(AdminContext& context, const AdminRequest& request, std::string_view text) {
@@ -103,8 +109,27 @@ void sign_in_with_link(AdminContext& context, const AdminRequest& request, std::
   const auto found =
       link ? find_sign_in(*document, SignInKind::kLink, link->secret, admin_time(context))
            : std::nullopt;
+  if (found && is_deactivated(context, found->caller))
+    return refuse(context, request, 401, kDeactivatedRefusal);
   if (found) return start_session(context, request, *found, link);
-  refuse(context, request, 401, "this link has expired or has been used; get a new one in Slack");
+  refuse(context, request, 401, "this link has expired or has been used; get a new one");
+}
+
+// Replacing a peer's own token does not end its sessions, so those are not renewed.
+void renew_session(AdminContext& context, const AdminRequest& request) {
+  const auto cookie = session_credential(request.http);
+  if (!cookie || !request.token.name.empty()) return;
+  const auto document = context.repository.copy_of(cookie->key());
+  const crdt::WallTime now = admin_time(context);
+  auto session =
+      document ? find_sign_in(*document, SignInKind::kSession, cookie->secret, now) : std::nullopt;
+  if (!session || (session->caller.user.empty() && session->token_hash.empty())) return;
+  if (session->expires + kSessionRenewedEvery > now + slack::kSessionLifetime) return;
+  session->expires = now + slack::kSessionLifetime;
+  // A failure leaves the session as it is, and the next request tries again.
+  std::ignore = edit_sign_ins(context, request, cookie->key(), [&](crdt::Edit& edit) {
+    add_sign_in(edit, SignInKind::kSession, cookie->secret, *session);
+  });
 }
 
 }  // namespace
@@ -124,7 +149,20 @@ void serve_sign_in(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_session(AdminContext& context, const AdminRequest& request) {
+  renew_session(context, request);
   answer(context, request, describe_session(context, request.caller));
+}
+
+void serve_sign_in_methods(AdminContext& context, const AdminRequest& request) {
+  const slack::AppSettings& app = context.config.app;
+  const slack::PagingSettings& paging = app.paging;
+  answer(
+      context, request,
+      {{"oidc", app.oidc.issuer.empty() ? nlohmann::json()
+                                        : nlohmann::json(app.console_url + "/api/v1/oidc/start")},
+       {"email", !paging.email.url.empty()},
+       {"sms", !paging.twilio.url.empty()},
+       {"push", !paging.ntfy.url.empty() || !paging.pushover.url.empty()}});
 }
 
 void serve_sign_out(AdminContext& context, const AdminRequest& request) {

@@ -11,6 +11,7 @@
 #include "slack/incident/links/links.h"
 #include "slack/incident/settings/store.h"
 #include "slack/incident/vocabulary/alert_source.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
 #include "slack/work/queue.h"
 
@@ -72,8 +73,11 @@ class AlertFeature final : public Feature {
       if (!dry_run) context_->count("alert_deliveries_invalid");
       return respond(error_response(400, payload.error().message));
     }
-    const auto rules = read_rules();
-    if (!rules) return respond(error_response(503, rules.error().message));
+    // A dry run can bring rules that are not stored yet.
+    const nlohmann::json tried =
+        dry_run ? child(parse_json(request.body).value_or(nullptr), "try") : nullptr;
+    const auto rules = tried.is_null() ? read_rules() : parse_rules(json_text(tried));
+    if (!rules) return respond(error_response(tried.is_null() ? 503 : 400, rules.error().message));
     const Settings settings = current_settings();
     const bool grafana = request.route.path == kGrafanaPath || source == "grafana";
     const std::string_view token = dry_run ? request.query.at("token") : "";

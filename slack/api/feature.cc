@@ -4,6 +4,7 @@
 #include "slack/api/change_waiters.h"
 #include "slack/api/corrections.h"
 #include "slack/api/list_service.h"
+#include "slack/api/postmortem.h"
 #include "slack/api/reads.h"
 #include "slack/api/typed_command.h"
 #include "slack/api/writes.h"
@@ -16,24 +17,28 @@ struct ApiRoute {
   std::string_view path;
   std::string_view description;
   RouteResponse (*serve)(const ApiRequest&) = nullptr;  // Null if the route answers later.
+  IndexReadResult (*read_index)(const ApiRequest&) = nullptr;
 };
-
-constexpr std::string_view kChangesPath = "/api/v1/changes";
 
 // The longest command, even if every character is escaped.
 constexpr std::size_t kApiBodyBytesMax = 128 << 10;
 
 constexpr ApiRoute kApiRoutes[] = {
-    {"GET", kChangesPath, "Wait for a change; ?version=V&incident=ID"},
+    {"GET", "/api/v1/changes", "Wait for a change; ?version=V&incident=ID"},
     {"GET", "/api/v1/people", "List known Slack users; ?q=TEXT", get_people},
     {"GET", "/api/v1/settings", "List statuses, severities, phases and playbooks", get_settings},
-    {"GET", "/api/v1/incidents", "List and search incidents"},
+    {"GET", "/api/v1/incidents", "List and search incidents", nullptr, list_incidents},
+    {"GET", "/api/v1/tasks", "List open tasks; ?follow_up=true&assignee=me", nullptr, list_tasks},
+    {"GET", "/api/v1/insights", "Show figures about incidents; ?weeks=N", nullptr,
+     compute_insights},
     {"POST", "/api/v1/incidents", "Declare an incident", post_incident},
     {"GET", "/api/v1/incidents/{}/{}", "Read an incident; ?at=TIME", get_incident},
     {"PATCH", "/api/v1/incidents/{}/{}", "Change an incident", patch_incident},
     {"POST", "/api/v1/incidents/{}/{}/commands", "Run an /ir command", post_command},
     {"POST", "/api/v1/incidents/{}/{}/conflicts", "Settle a conflict", settle_conflict},
-    {"GET", "/api/v1/incidents/{}/{}/postmortem", "Export; ?format=md|json", get_postmortem},
+    {"GET", "/api/v1/incidents/{}/{}/postmortem", "Read the postmortem; ?format=md|json|sections",
+     get_postmortem},
+    {"PATCH", "/api/v1/incidents/{}/{}/postmortem", "Write the postmortem", patch_postmortem},
     {"GET", "/api/v1/incidents/{}/{}/tasks", "List the tasks", get_tasks},
     {"POST", "/api/v1/incidents/{}/{}/tasks", "Add a task", post_task},
     {"PATCH", "/api/v1/incidents/{}/{}/tasks/{}", "Change a task", patch_task},
@@ -69,9 +74,9 @@ class ApiFeature final : public Feature {
     for (const ApiRoute& route : kApiRoutes) {
       if (route.method != request.route.method || route.path != request.route.path) continue;
       if (route.serve != nullptr) return respond(route.serve(call));
+      if (route.read_index != nullptr) return lists_->serve(route.read_index(call), respond);
     }
-    request.route.path == kChangesPath ? waiters_->serve(call, respond)
-                                       : lists_->serve(call, respond);
+    waiters_->serve(call, respond);
   }
 
   std::optional<crdt::Instant> tick(FeatureContext&) override {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crdt/base/number_in.h"
 #include "slack/inbound/read_id.h"
 #include "slack/incident/grammar/command.h"
 #include "slack/json/json_file.h"
@@ -67,6 +68,19 @@ Inputs::Text Inputs::one_of(const ValueReader& value, const std::vector<std::str
   std::string word = to_lower(value.text(1, kInputWordCharsMax));
   if (std::ranges::count(words, word) == 0) value.fail("expected one of " + comma_list(words));
   return word;
+}
+
+std::optional<bool> Inputs::flag(const ValueReader& value) {
+  const Text word = one_of(value, {"true", "false"});
+  return word ? std::optional(word == "true") : std::nullopt;
+}
+
+std::uint32_t Inputs::count(const ValueReader& value, std::uint32_t fallback, std::uint32_t max) {
+  if (!value.present()) return fallback;
+  const auto number = crdt::number_in<std::uint32_t>(value.text(1, kInputWordCharsMax)).value_or(0);
+  if (number >= 1 && number <= max) return number;
+  value.fail("expected a number from 1 to " + std::to_string(max));
+  return fallback;
 }
 
 Inputs::Text Inputs::phase(const ValueReader& value) {

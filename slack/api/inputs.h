@@ -36,6 +36,11 @@ class Inputs {
   [[nodiscard]] static std::optional<crdt::WallTime> time(const ValueReader& value);
   [[nodiscard]] static Text one_of(const ValueReader& value,
                                    const std::vector<std::string_view>& words);
+  // These three read parameters of a query.
+  [[nodiscard]] static std::optional<bool> flag(const ValueReader& value);
+  [[nodiscard]] static std::uint32_t count(const ValueReader& value, std::uint32_t fallback,
+                                           std::uint32_t max);
+  [[nodiscard]] static std::size_t limit(const ValueReader& value) { return count(value, 50, 200); }
   [[nodiscard]] Text severity(const ValueReader& value) const;
   [[nodiscard]] Text status(const ValueReader& value) const;
   [[nodiscard]] Text person(const ValueReader& value) const;

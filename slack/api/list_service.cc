@@ -1,5 +1,6 @@
 #include "slack/api/list_service.h"
 
+#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "crdt/base/deadline.h"
@@ -9,7 +10,7 @@
 namespace slack::api {
 namespace {
 
-constexpr std::size_t kIncidentsPerIndexSlice = 32;  // About a millisecond.
+constexpr std::size_t kIncidentsPerIndexSlice = 16;  // A few milliseconds.
 constexpr std::chrono::seconds kListPatience{1};
 // A failed read restarts the replica. The delay keeps that from being a busy loop.
 constexpr std::chrono::seconds kFirstIndexSliceAfter{2};
@@ -17,23 +18,24 @@ constexpr std::chrono::seconds kIndexEvery{60};
 
 }  // namespace
 
-void ListService::serve(const ApiRequest& call, const Respond& respond) {
-  auto listing = Listing::parse(call);
-  if (!listing) return respond(listing.error());
+void ListService::serve(IndexReadResult read, const Respond& respond) {
+  if (!read) return respond(read.error());
   if (waiting_.size() == kListingsMax) {
     return respond(error_response(503, "too many lists are being read; try again"));
   }
-  Waiting waiting{*std::move(listing), respond, context_.log_head(),
+  Waiting waiting{*std::move(read), respond, context_.log_head(),
                   context_.now().steady + kListPatience};
   if (!context_.read_only()) return waiting_.push_back(std::move(waiting));
   while (!read_slice(waiting)) continue;  // A read-only peer does not tick.
 }
 
 bool ListService::read_slice(Waiting& waiting) {
-  const bool complete = waiting.listing.read(index_, context_.settings());
+  const bool complete = waiting.read->read(index_);
   waiting.partial = waiting.partial || !index_.covers(waiting.row);
   if (complete) {
-    waiting.respond(waiting.listing.response(context_, settings_.get(context_), waiting.partial));
+    nlohmann::json answer = waiting.read->answer(settings_.get(context_));
+    answer["partial"] = waiting.partial;
+    waiting.respond(json_response(answer));
   }
   return complete;
 }

@@ -4,7 +4,7 @@
 #include <deque>
 #include <optional>
 
-#include "slack/api/listing.h"
+#include "slack/api/index_read.h"
 
 namespace slack::api {
 
@@ -16,7 +16,7 @@ class ListService {
   ListService(FeatureContext& context, SettingsCache& settings)
       : context_(context), settings_(settings) {}
 
-  void serve(const ApiRequest& call, const Respond& respond);
+  void serve(IndexReadResult read, const Respond& respond);
 
   // With `watched`, changes are indexed at once instead of now and then.
   [[nodiscard]] std::optional<crdt::Instant> tick(bool watched);
@@ -24,7 +24,7 @@ class ListService {
 
  private:
   struct Waiting {
-    Listing listing;
+    std::unique_ptr<IndexRead> read;
     Respond respond;
     std::uint64_t row = 0;  // The end of the log when it was asked.
     crdt::Instant until;    // When it stops waiting for the index to get there.

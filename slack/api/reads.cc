@@ -1,17 +1,19 @@
 #include "slack/api/reads.h"
 
+#include <algorithm>
+
 #include "slack/api/inputs.h"
 #include "slack/api/render.h"
 #include "slack/incident/fold/rewind.h"
 #include "slack/incident/settings/store.h"
-#include "slack/incident/view/postmortem.h"
+#include "slack/incident/view/moments.h"
 #include "slack/text/calendar.h"
 #include "slack/text/unicode.h"
 
 namespace slack::api {
 namespace {
 
-constexpr std::size_t kPeopleReadMax = 5'000;  // A few milliseconds of work.
+constexpr std::size_t kPeopleReadMax = 10'000;  // Tens of milliseconds of work.
 constexpr std::size_t kPeopleListedMax = 50;
 
 }  // namespace
@@ -57,7 +59,9 @@ RouteResponse get_timeline(const ApiRequest& call) {
   nlohmann::json timeline = nlohmann::json::array();
   for (const Moment& moment : moments_of({loaded->document, incident, *history},
                                          {call.settings, task_lookup(tasks), kTextCharsMax})) {
-    timeline.push_back({{"at", timestamp_text(moment.time)},
+    timeline.push_back({{"id", moment.id},
+                        {"key_event", is_key_event(loaded->document, moment)},
+                        {"at", timestamp_text(moment.time)},
                         {"text", render.text(moment.text)},
                         {"type", name_of(moment.type)},
                         {"actor", render.person(moment.actor)}});
@@ -65,29 +69,6 @@ RouteResponse get_timeline(const ApiRequest& call) {
     timeline.back()["note"] = {{"id", moment.note_id}, {"text", render.text(moment.note_text)}};
   }
   return json_response({{"timeline", std::move(timeline)}});
-}
-
-RouteResponse get_postmortem(const ApiRequest& call) {
-  const Inputs in(call, Inputs::Source::kQuery, {"format"});
-  const std::string format = Inputs::one_of(in["format"], {"md", "json"}).value_or("md");
-  if (auto refusal = in.refusal()) return *refusal;
-  const auto loaded = open_incident(call);
-  if (!loaded) return loaded.error();
-  const auto history = history_for(call, *loaded);
-  if (!history) return history.error();
-  const Incident incident = read_incident(loaded->document, loaded->id);
-  Renderer render(call.context, call.settings);
-  const PostmortemSource source{{loaded->document, incident, *history},
-                                call.settings,
-                                call.context.slack_time(),
-                                render.names_in(loaded->summary)};
-  const std::string file = "postmortem-" + timestamp_text(loaded->summary.started).substr(0, 10) +
-                           '-' + loaded->id.channel + '.' + format;
-  const bool json = format == "json";
-  return {200,
-          json ? "application/json" : "text/markdown; charset=utf-8",
-          json ? postmortem_json(source) : postmortem_markdown(source),
-          {{"Content-Disposition", "attachment; filename=\"" + file + '"'}}};
 }
 
 RouteResponse get_settings(const ApiRequest& call) {
@@ -109,16 +90,22 @@ RouteResponse get_people(const ApiRequest& call) {
   if (auto refusal = in.refusal()) return *refusal;
   const Caller& caller = call.request.caller;
   nlohmann::json people = nlohmann::json::array();
-  for (const std::string& key :
-       call.context.document_keys(users::kPersonKeyPrefix, {}, caller.guest ? 0 : kPeopleReadMax)) {
+  std::vector<std::string> keys =
+      call.context.document_keys(users::kPersonKeyPrefix, {}, caller.guest ? 0 : kPeopleReadMax);
+  const std::string own_key =
+      std::string(users::kPersonKeyPrefix).append(call.request.query.at("q"));
+  if (std::ranges::binary_search(keys, own_key)) keys = {own_key};
+  for (const std::string& key : keys) {
     const std::string id = key.substr(users::kPersonKeyPrefix.size());
     users::Person person;
     for (const auto& [path, entry] : users::find_person_entries(call.context, id)) {
       const bool colleague = caller.user.empty() || entry.installation == caller.team ||
-                             entry.installation == caller.enterprise;
+                             entry.installation == caller.enterprise ||
+                             (caller.team.empty() && serves_one_workspace(call.context.settings()));
       if (colleague && person.name.empty()) person = entry;
     }
     if (person.name.empty()) continue;
+    if (person.standing == users::Standing::kDeactivated && key != own_key) continue;
     if (casefold(person.name + ' ' + id).find(wanted) == std::string::npos) continue;
     people.push_back({{"id", id}, {"name", person.name}});
     if (people.size() == kPeopleListedMax) break;

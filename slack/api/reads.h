@@ -8,7 +8,6 @@ namespace slack::api {
 [[nodiscard]] RouteResponse get_incident(const ApiRequest& call);
 [[nodiscard]] RouteResponse get_tasks(const ApiRequest& call);
 [[nodiscard]] RouteResponse get_timeline(const ApiRequest& call);
-[[nodiscard]] RouteResponse get_postmortem(const ApiRequest& call);
 [[nodiscard]] RouteResponse get_settings(const ApiRequest& call);
 [[nodiscard]] RouteResponse get_people(const ApiRequest& call);
 

@@ -3,6 +3,7 @@
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/model/click.h"
 #include "slack/incident/model/notice_record.h"
+#include "slack/incident/model/postmortem_parts.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/text/calendar.h"
 
@@ -45,6 +46,16 @@ nlohmann::json Renderer::person(std::string_view id) {
   return {{"id", id}, {"name", name.empty() ? id : name}};
 }
 
+nlohmann::json Renderer::people(std::string_view joined) {
+  nlohmann::json out = nlohmann::json::array();
+  for (const std::string& user : split_names(joined)) out.push_back(person(user));
+  return out;
+}
+
+std::string Renderer::line(std::string_view markup) {
+  return to_named_text(markup, std::ref(names_));
+}
+
 nlohmann::json Renderer::summary(std::string_view id, const IncidentSummary& summary) {
   nlohmann::json out = {
       {"id", id},
@@ -61,6 +72,9 @@ nlohmann::json Renderer::summary(std::string_view id, const IncidentSummary& sum
       {"open_tasks", summary.open_tasks},
       {"total_tasks", summary.total_tasks},
       {"conflict_count", summary.conflicts},
+      {"paging", people(summary.paging)},
+      {"paging_since",
+       text_or_null(summary.paging.empty() ? "" : timestamp_text(summary.last_paged))},
       {"mark", text_or_null(Mark::from_value(summary.mark).kind)},
       {"duplicate_of", text_or_null(Mark::from_value(summary.mark).original)}};
   if (!summary.severity.empty()) {
@@ -87,6 +101,7 @@ nlohmann::json Renderer::task(const crdt::Document& document, const Task& task) 
           {"removed", task.removed},
           {"assignees", std::move(assignees)},
           {"created_at", timestamp_text(crdt::WallTime(task.core.created))},
+          {"due", text_or_null(task.due)},
           {"versions",
            {{"text", field_version(document, {FieldKind::kText, id})},
             {"status", field_version(document, {FieldKind::kStatus, id})}}}};
@@ -134,6 +149,8 @@ nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<cr
   out["declared_by"] = person(incident.declared_by);
   out["channel_error"] =
       text_or_null(incident.channel ? "" : read_field(loaded.notices, kRefusedPath).value());
+  out["postmortem"] = {{"state", postmortem_state(document)},
+                       {"conflicts", sections_in_conflict(document)}};
   out["latest_update"] = nullptr;
   if (!incident.update.value().empty()) {
     out["latest_update"] = {{"text", text(incident.update.value())},

@@ -23,6 +23,10 @@ class Renderer {
   [[nodiscard]] nlohmann::json task(const crdt::Document& document, const Task& task);
   // Returns null for an empty id.
   [[nodiscard]] nlohmann::json person(std::string_view id);
+  // `joined` is the result of join_names().
+  [[nodiscard]] nlohmann::json people(std::string_view joined);
+  // Turns line feeds into spaces.
+  [[nodiscard]] std::string line(std::string_view markup);
   // Keeps line feeds.
   [[nodiscard]] std::string text(std::string_view markup);
   // Reverses text() for an edit of `stored`, so that its remaining mentions and links are kept.

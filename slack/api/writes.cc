@@ -14,6 +14,7 @@
 #include "slack/incident/change/lifecycle.h"
 #include "slack/incident/change/task_commands.h"
 #include "slack/text/ascii.h"
+#include "slack/text/calendar.h"
 #include "slack/text/utf8.h"
 
 namespace slack::api {
@@ -27,7 +28,11 @@ std::optional<RouteResponse> apply_fields(Draft& draft, const FieldWrites& write
     if (is_ahead(draft.document(), set)) {
       return error_response(409, "the version that you name has not reached this peer");
     }
-    apply_field(draft, set);
+    if (set.field.kind != FieldKind::kDue) {
+      apply_field(draft, set);
+    } else if (require_present(draft, *draft.task(set.field.task))) {
+      draft.set(set.field, set.value);
+    }
   }
   return std::nullopt;
 }
@@ -51,6 +56,14 @@ Inputs::Text title_in(const ValueReader& value) {
   Inputs::Text title = Inputs::text(value, kTitleCharsMax);
   if (title) std::ranges::replace(*title, '\n', ' ');
   return title;
+}
+
+// Returns "" for an absent or null value.
+std::string due_date_in(const ValueReader& value) {
+  if (!value.present()) return "";
+  const auto day = parse_date(value.text(1, kTitleCharsMax));
+  if (!day) value.fail("expected a date such as 2026-03-01, or null");
+  return day ? date_text(*day) : "";
 }
 
 // Returns the id of the task that `name` means: an id, or a number such as "3" or "7b".
@@ -194,11 +207,12 @@ RouteResponse post_update(const ApiRequest& call) {
 RouteResponse post_task(const ApiRequest& call) {
   const auto incident = open_incident(call);
   if (!incident) return incident.error();
-  const Inputs in(call, kFromBody, {"text", "assignees", "status"});
+  const Inputs in(call, kFromBody, {"text", "assignees", "status", "due"});
   const Add add{markup_from_plain(Inputs::text(in.required("text"), kTextCharsMax).value_or("")),
                 {},
                 in.status(in["status"])};
   const std::vector<std::string> assignees = in.people(in["assignees"]);
+  const std::string due = due_date_in(in["due"]);
   if (auto refusal = in.refusal()) return *refusal;
   ApiTransaction transaction(call);
   const std::string id = task_id(transaction.request());
@@ -211,6 +225,7 @@ RouteResponse post_task(const ApiRequest& call) {
         for (const std::string& user : assignees) {
           apply_field(draft, {{FieldKind::kAssignee, id, user}, std::string(kOn)});
         }
+        if (!due.empty() && !draft.refusal()) draft.set({FieldKind::kDue, id}, due);
         return std::nullopt;
       });
   return failure ? *failure : transaction.result(201, id);
@@ -221,7 +236,8 @@ RouteResponse patch_task(const ApiRequest& call) {
   if (!incident) return incident.error();
   const auto task = task_named(incident->document, call.request.parts.at(2));
   if (!task) return task.error();
-  const Inputs in(call, kFromBody, {"text", "status", "assign", "unassign", "removed", "versions"});
+  const Inputs in(call, kFromBody,
+                  {"text", "status", "assign", "unassign", "removed", "due", "versions"});
   in["versions"].expect_keys({"text", "status"});
   const SetField restore{{FieldKind::kRemoved, *task}, std::string(kOff)};
   const bool removes = in["removed"].present() && in["removed"].boolean();
@@ -236,6 +252,7 @@ RouteResponse patch_task(const ApiRequest& call) {
     writes.push_back(
         {{FieldKind::kStatus, *task}, *status, Inputs::version(in["versions"]["status"])});
   }
+  if (in.has("due")) writes.push_back({{FieldKind::kDue, *task}, due_date_in(in["due"])});
   add_assignee_writes(*task, in.people(in["assign"]), kOn, writes);
   add_assignee_writes(*task, in.people(in["unassign"]), kOff, writes);
   if (removes) writes.push_back({restore.field, std::string(kOn)});

@@ -7,6 +7,7 @@ const MethodInfo* find_method(std::string_view name) {
   constexpr int kTier3 = 50;
   constexpr int kTier4 = 100;
   static constexpr MethodInfo kKnown[] = {
+      {"api.test", kTier4},
       {"auth.revoke", kTier3},
       {"auth.test", kTier4},
       {"chat.delete", kTier3, "chat:write"},
@@ -33,6 +34,7 @@ const MethodInfo* find_method(std::string_view name) {
       {"users.conversations", kTier2, "channels:read", false},
       {"users.deletePhoto", kTier2, "users.profile:write", false},
       {"users.info", kTier4, "users:read", false},
+      {"users.list", kTier2, "users:read", false},
       {"users.profile.get", kTier4, "users.profile:read", false},
       {"users.profile.set", kTier3, "users.profile:write"},
       {"users.setPhoto", kTier2, "users.profile:write", false},

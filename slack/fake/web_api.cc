@@ -67,7 +67,8 @@ WebReply SlackWebApi::call(crdt::WallTime now, const WebCall& call) {
   const MethodInfo* method = find_method(call.method);
   if (method == nullptr) return reply(refusal("unknown_method"));
   crdt::Result<TokenGrant> grant = TokenGrant{};
-  if (call.method != "oauth.v2.access") grant = oauth_.authenticate(now, call.authorization);
+  if (call.method != "oauth.v2.access" && call.method != "api.test")
+    grant = oauth_.authenticate(now, call.authorization);
   if (!grant) return reply(refusal(grant.error().message));
   if (method->scope == "users.profile:write" && grant->is_bot()) {
     return reply(refusal("not_allowed_token_type"));
@@ -132,6 +133,7 @@ std::string SlackWebApi::missing_scope(const MethodInfo& method, const TokenGran
 json SlackWebApi::answer(crdt::WallTime now, const std::string& method, const TokenGrant& grant,
                          const json& arguments, const std::string& image) {
   if (method == "oauth.v2.access") return oauth_.access(now, arguments);
+  if (method == "api.test") return {{"ok", true}};
   if (method == "auth.test") return identify(now, grant);
   if (method == "auth.revoke") {
     oauth_.revoke(now, grant.user);
@@ -140,6 +142,7 @@ json SlackWebApi::answer(crdt::WallTime now, const std::string& method, const To
   if (auto answered = directory_.call(method, arguments)) return *std::move(answered);
   if (method == "files.getUploadURLExternal") return uploads_.start(arguments);
   if (method == "files.completeUploadExternal") return uploads_.complete(now, arguments);
+  if (method == "users.list") return users_.list(arguments, grant.allows("users:read.email"));
   if (method.starts_with("users.")) return users_.call(now, method, grant.user, arguments, image);
   if (method.starts_with("views.")) return views_.call(now, method, arguments);
   return channels_.call(now, method, arguments);

@@ -31,7 +31,7 @@ enum class Access {
 struct Caller {
   Role role = Role::kNobody;
   std::string name{};  // Of the token, or the Slack user's handle.
-  // These are set only for a user who signed in with a link from Slack.
+  // These are set only for a user from Slack. The team can be unknown.
   std::string user{};
   std::string team{};
   std::string enterprise{};

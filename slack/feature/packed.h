@@ -1,13 +1,15 @@
 // Packs the fields of a value into the bytes of one leaf.
 //
 // A string is a varint length and its bytes. Numbers, enums and times (in microseconds) are
-// varints. A struct lists its fields in `static auto fields(auto& self)`. Readers ignore extra
-// bytes and read missing fields as zero, so a later release may append fields to a stored value.
+// varints. A vector is a count and its items. A struct lists its fields in
+// `static auto fields(auto& self)`. Readers ignore extra bytes and read missing fields as zero, so
+// a later release may append fields to a stored value, unless that is an item.
 #pragma once
 
 #include <string>
 #include <tuple>
 #include <type_traits>
+#include <vector>
 
 #include "crdt/base/byte_io.h"
 #include "crdt/base/instant.h"
@@ -15,11 +17,19 @@
 namespace slack {
 
 template <class T>
+inline constexpr bool kIsVector = false;
+template <class T>
+inline constexpr bool kIsVector<std::vector<T>> = true;
+
+template <class T>
 void pack_into(crdt::ByteWriter& out, const T& value) {
   if constexpr (std::is_same_v<T, std::string>) {
     out.short_run(value);
   } else if constexpr (std::is_same_v<T, crdt::WallTime>) {
     pack_into(out, value.time_since_epoch().count());
+  } else if constexpr (kIsVector<T>) {
+    out.varint(value.size());
+    for (const auto& item : value) pack_into(out, item);
   } else if constexpr (std::is_class_v<T>) {
     std::apply([&](const auto&... field) { (pack_into(out, field), ...); }, T::fields(value));
   } else {
@@ -34,6 +44,10 @@ void unpack_from(crdt::ByteReader& in, T& value) {
   } else if constexpr (std::is_same_v<T, crdt::WallTime>) {
     constexpr std::uint64_t kMicrosMax = std::uint64_t{1} << 61;  // Leaves room for arithmetic.
     value = crdt::WallTime(std::chrono::microseconds(std::min(in.varint(), kMicrosMax)));
+  } else if constexpr (kIsVector<T>) {
+    for (std::uint64_t left = in.varint(); left > 0 && !in.bad(); --left) {
+      unpack_from(in, value.emplace_back());
+    }
   } else if constexpr (std::is_class_v<T>) {
     std::apply([&](auto&... field) { (unpack_from(in, field), ...); }, T::fields(value));
   } else {

@@ -55,6 +55,17 @@ struct PagingSettings {
   bool operator==(const PagingSettings&) const = default;
 };
 
+// Single sign-on to the console. It is off without an issuer.
+struct OidcSettings {
+  std::string issuer{};
+  std::string client_id{};
+  std::string client_secret{};
+  std::string user_claim{};  // The claim that holds a Slack user id, if there is one.
+  bool trust_email = false;  // Accepts addresses that the provider does not mark as verified.
+
+  bool operator==(const OidcSettings&) const = default;
+};
+
 struct AppSettings {
   // OAuth. Either all three are set, and the peer has a cluster secret, or none is.
   std::string client_id;
@@ -69,6 +80,7 @@ struct AppSettings {
   std::string console_url;  // Where browsers reach the admin listener. Without a trailing slash.
   std::vector<WebhookEndpoint> webhooks;
   PagingSettings paging{};
+  OidcSettings oidc{};
 
   [[nodiscard]] bool oauth() const { return !client_id.empty(); }
   [[nodiscard]] bool lists(const std::string& team, const std::string& enterprise) const {

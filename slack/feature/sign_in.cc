@@ -17,6 +17,7 @@ namespace {
 constexpr std::string_view kSignInsRevokedPath = "revoked";
 
 std::string_view sign_in_folder(SignInKind kind) {
+  if (kind == SignInKind::kSpent) return "spent";
   return kind == SignInKind::kLink ? "link" : "session";
 }
 
@@ -38,7 +39,7 @@ crdt::WallTime revoked_until(const crdt::Document& document) {
 }
 
 bool is_valid_sign_in(const SignIn& sign_in, const crdt::Document& document, crdt::WallTime now) {
-  return now < sign_in.expires && sign_in.created > revoked_until(document);
+  return now < sign_in.expires && !is_revoked(document, sign_in.created);
 }
 
 // With their paths, by the time of creation.
@@ -111,6 +112,10 @@ void revoke_sign_ins(crdt::Edit& edit) {
     }
   }
   edit.write_ranked(kSignInsRevokedPath, "", {until.time_since_epoch().count()}, edit.stamp());
+}
+
+bool is_revoked(const crdt::Document& document, crdt::WallTime created) {
+  return created <= revoked_until(document);
 }
 
 }  // namespace slack

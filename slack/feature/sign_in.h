@@ -4,6 +4,7 @@
 //
 //   session/<hash>  a SignIn. The hash is that of the secret, which only its holder has.
 //   link/<hash>     a SignIn that can be exchanged once for a session.
+//   spent/<hash>    a SignIn that marks a message's link as used, until that link expires.
 //   revoked         all sign-ins created up to this leaf's time are invalid.
 //
 // The last path also ends the sign-ins that another side of a partition has created.
@@ -24,12 +25,13 @@ namespace slack {
 
 inline constexpr std::string_view kSignInKeyPrefix = "signin/";
 inline constexpr std::chrono::minutes kLinkLifetime{10};
-// Long enough that a responder is still signed in when Slack goes down.
+// From a session's last renewal. Long enough that a responder is still signed in when Slack goes
+// down.
 inline constexpr std::chrono::days kSessionLifetime{30};
 // Of one subject and kind. A further one ends the oldest.
 inline constexpr std::size_t kSignInsMax = 50;
 
-enum class SignInKind { kSession, kLink };
+enum class SignInKind { kSession, kLink, kSpent };
 
 struct SignIn {
   Caller caller;
@@ -68,5 +70,6 @@ struct Credential {
 void add_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret, SignIn sign_in);
 void remove_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret);
 void revoke_sign_ins(crdt::Edit& edit);
+[[nodiscard]] bool is_revoked(const crdt::Document& document, crdt::WallTime created);
 
 }  // namespace slack

@@ -7,6 +7,7 @@
 #include "slack/incident/change/purge.h"
 #include "slack/incident/links/links.h"
 #include "slack/incident/links/series.h"
+#include "slack/incident/settings/reviews.h"
 #include "slack/incident/settings/store.h"
 #include "slack/oncall/review.h"
 
@@ -50,6 +51,15 @@ void review_paging_of_settings(const ApplyPreview& preview, std::vector<std::str
   }
 }
 
+void review_postmortem_severities(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  const auto settings = parse_settings(preview.value(kSettingsKey));
+  const auto reviews = parse_review_settings(preview.value(kReviewsKey));
+  if (!settings || !reviews) return;
+  for (const std::string& severity : reviews->postmortem_severities) {
+    warn_unless_severity(*settings, "$.reviews.postmortem_severities", severity, warnings);
+  }
+}
+
 crdt::Result<void> admit_settings(const ApplyPreview& preview) {
   const auto settings = parse_settings(preview.value(kSettingsKey));
   if (!settings || !oncall::has_peer_without_paging(preview)) return {};
@@ -70,9 +80,13 @@ Hooks incident_hooks() {
   const auto playbook = [](std::string_view name, std::string_view json) {
     return error_of(parse_playbook(name, json));
   };
+  const auto reviews = [](std::string_view, std::string_view json) {
+    return error_of(parse_review_settings(json));
+  };
   return {.shared_keys = {{kSettingsKey, settings, "settings", 0, review_paging_of_settings,
                            admit_settings},
-                          {kPlaybookKeyPrefix, playbook, "playbooks", kPlaybooksMax}},
+                          {kPlaybookKeyPrefix, playbook, "playbooks", kPlaybooksMax},
+                          {kReviewsKey, reviews, "reviews", 0, review_postmortem_severities}},
           .purge_rules = {{kChannelKeyPrefix, incident_keys_of, newest_content, purge_incident}}};
 }
 

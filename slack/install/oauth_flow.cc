@@ -10,7 +10,7 @@ namespace slack::install {
 namespace {
 
 constexpr std::chrono::seconds kStateLifetime{600};
-constexpr std::string_view kCookiePrefix = "muster_oauth=";
+constexpr std::string_view kOAuthCookie = "muster_oauth";
 constexpr std::string_view kForUser = "persona";
 constexpr std::string_view kFailedTitle = "Muster was not connected";
 
@@ -18,15 +18,7 @@ std::string state_purpose(std::string_view cookie) { return "oauth " + std::stri
 
 // Returns the cookie's value, or "" if it is absent or not hexadecimal.
 std::string state_cookie(std::string_view cookies) {
-  while (!cookies.empty()) {
-    const std::size_t end = std::min(cookies.find(';'), cookies.size());
-    const std::string_view cookie = trim(cookies.substr(0, end));
-    if (cookie.starts_with(kCookiePrefix)) {
-      return crdt::to_hex(crdt::from_hex(cookie.substr(kCookiePrefix.size())));
-    }
-    cookies.remove_prefix(std::min(end + 1, cookies.size()));
-  }
-  return {};
+  return crdt::to_hex(crdt::from_hex(cookie_in(cookies, kOAuthCookie)));
 }
 
 std::string scope_list(const std::set<std::string_view>& scopes) {
@@ -70,7 +62,10 @@ RouteResponse OAuthFlow::redirect(const RouteRequest& request) {
   const std::string state = context_.vault().ticket(state_purpose(cookie), purpose,
                                                     context_.slack_time() + kStateLifetime);
   std::string url = settings.authorize_url + '?' + form_encode("client_id", settings.client_id);
-  url += '&' + (purpose.empty() ? form_encode("scope", scope_list(scopes_.bot))
+  // Single sign-on finds users by their e-mail addresses.
+  const std::string bot_scopes =
+      scope_list(scopes_.bot) + (settings.oidc.issuer.empty() ? "" : ",users:read.email");
+  url += '&' + (purpose.empty() ? form_encode("scope", bot_scopes)
                                 : form_encode("user_scope", scope_list(scopes_.user)));
   url += '&' + form_encode("redirect_uri", callback_url()) + "&state=" + state;
   if (const auto team = request.query.at("team"); is_slack_id(team)) {
@@ -81,7 +76,7 @@ RouteResponse OAuthFlow::redirect(const RouteRequest& request) {
   return {302,
           "text/plain",
           {},
-          {{"Location", url}, {"Set-Cookie", std::string(kCookiePrefix) + cookie}}};
+          {{"Location", url}, {"Set-Cookie", std::string(kOAuthCookie) + '=' + cookie}}};
 }
 
 void OAuthFlow::redeem_code(const RouteRequest& request, const Respond& respond) {

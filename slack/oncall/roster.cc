@@ -172,16 +172,18 @@ std::vector<Contact> Roster::contacts(const std::string& user) {
   return found.contacts;
 }
 
+bool Roster::is_deactivated(const std::string& user) {
+  const auto since = person(user).deactivated;
+  return since && *since <= peer_.now;
+}
+
 bool Roster::may_override(const std::string& user, const Schedule& schedule) {
-  const auto gone = person(user).deactivated;
-  if (gone && *gone <= peer_.now) return false;
-  return value(kPeopleKeys, user) != "null" ||
-         std::ranges::count(Schedule{.layers = schedule.layers}.people(), user) > 0;
+  if (is_deactivated(user)) return false;
+  return lists(user) || std::ranges::count(Schedule{.layers = schedule.layers}.people(), user) > 0;
 }
 
 bool Roster::admits(const std::string& user) {
-  return !peer_.settings.workspaces.contains("*") || !is_user_id(user) ||
-         value(kPeopleKeys, user) != "null";
+  return !peer_.settings.workspaces.contains("*") || !is_user_id(user) || lists(user);
 }
 
 std::string shift_persona(FeatureContext& context, const std::string& user) {

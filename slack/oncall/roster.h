@@ -13,6 +13,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "slack/feature/context.h"
@@ -45,6 +46,7 @@ inline constexpr std::string_view kScheduleDocuments = "paging/schedule/";
 class Roster {
  public:
   explicit Roster(FeatureContext& context) : peer_(view_of(context)) {}
+  explicit Roster(PeerView peer) : peer_(std::move(peer)) {}
   // Reads the values that an apply would leave. REQUIRES preview.peer.
   explicit Roster(const ApplyPreview& preview) : peer_(*preview.peer), preview_(&preview) {}
 
@@ -69,6 +71,9 @@ class Roster {
 
   // The user's own list or the operator's, whichever was changed last.
   [[nodiscard]] Pageable person(const std::string& user);
+  // Whether an operator has put the user into `people`.
+  [[nodiscard]] bool lists(const std::string& user) { return value(kPeopleKeys, user) != "null"; }
+  [[nodiscard]] bool is_deactivated(const std::string& user);
   // The contacts to page: with a Slack DM unless one is listed, and none after a deactivation.
   [[nodiscard]] std::vector<Contact> contacts(const std::string& user);
 

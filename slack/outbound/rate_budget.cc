@@ -19,7 +19,7 @@ int per_minute(std::string_view method) {
   if (posts_to_url(method)) return 6'000;  // Slack limits each URL, not the workspace.
   if (method.starts_with("files.")) return 90;
   if (method == kPostMessage || method == kPostEphemeral) return 90;
-  if (method == kSetPhoto || method == kDeletePhoto) return 18;
+  if (method == kSetPhoto || method == kDeletePhoto || method == kListUsers) return 18;
   if (method == kGetProfile || method == kUserInfo || method.starts_with("views.")) return 90;
   if (method == kOAuthAccess || method == kTestAuth || method == kChannelMembers) return 90;
   return 45;

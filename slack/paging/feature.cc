@@ -8,6 +8,7 @@
 #include "slack/paging/front/calendar_feed.h"
 #include "slack/paging/front/contact_api.h"
 #include "slack/paging/front/schedule_api.h"
+#include "slack/paging/front/sign_in_links.h"
 #include "slack/paging/hooks.h"
 #include "slack/paging/work/handoffs.h"
 #include "slack/paging/work/tickets.h"
@@ -59,11 +60,15 @@ std::vector<Route> routes_without_sign_in() {
         routes.end(),
         {{"GET", kAcknowledgePath, access, "Show a page; ?t=TOKEN"},
          {"POST", kAcknowledgePath, access, "Acknowledge a page; ?t=TOKEN"},
+         {"GET", kSignInPath, access, "Offer to sign in; ?t=TOKEN"},
+         {"POST", kSignInPath, access, "Sign in to the console; ?t=TOKEN"},
          {"GET", kCalendarFeedPath, access, "Shifts as iCalendar; ?t=TOKEN"},
          {"POST", kTextReplyPath, access, "Receive a text from Twilio", kTwilioBodyBytesMax},
          {"POST", kKeyPressPath, access, "Receive a key press from Twilio"},
          {"POST", kDeliveryReportPath, access, "Receive a delivery report from Twilio"}});
   }
+  routes.push_back(
+      {"POST", kSignInRequestPath, Access::kOpen, "Request a sign-in link: {address}"});
   return routes;
 }
 
@@ -73,13 +78,15 @@ struct PagingParts {
         dispatcher(store),
         escalator(store, dispatcher),
         handoffs(context, dispatcher.outboxes()),
-        test_pages(dispatcher.outboxes()) {}
+        test_pages(dispatcher.outboxes()),
+        link_requests(context) {}
 
   PageStore store;
   Dispatcher dispatcher;
   Escalator escalator;
   Handoffs handoffs;
   TestPages test_pages;
+  LinkRequests link_requests;
 };
 
 class PagingFeature final : public Feature {
@@ -104,6 +111,8 @@ class PagingFeature final : public Feature {
   void serve(const RouteRequest& request, const Respond& respond) override {
     const std::string_view path = request.route.path;
     if (path == kAcknowledgePath) return respond(serve_link(parts_->store, request));
+    if (path == kSignInPath) return respond(serve_sign_in_link(parts_->store.context(), request));
+    if (path == kSignInRequestPath) return respond(parts_->link_requests.serve(request));
     if (path.starts_with("/paging/twilio/")) {
       return respond(serve_twilio(parts_->store, parts_->escalator, request));
     }
@@ -137,6 +146,9 @@ class PagingFeature final : public Feature {
       parts_->dispatcher.outboxes().receipt_stored(key);
     } else {
       needs_key_ = true;
+      if (key.starts_with(kPeopleConfigPrefix) || key.starts_with(kPersonDocuments)) {
+        parts_->link_requests.changed(key.substr(key.rfind('/') + 1));
+      }
       if (key.starts_with(kPeopleConfigPrefix)) {
         changed_people_.emplace(key.substr(kPeopleConfigPrefix.size()));
       }
@@ -166,6 +178,7 @@ class PagingFeature final : public Feature {
     }
     std::optional<crdt::Instant> deadline = parts_->escalator.tick();
     keep_earliest(deadline, parts_->handoffs.tick());
+    keep_earliest(deadline, parts_->link_requests.tick());
     keep_earliest(deadline, parts_->dispatcher.outboxes().tick());
     return deadline;
   }

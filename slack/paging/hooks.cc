@@ -80,7 +80,7 @@ Hooks paging_hooks() {
                            .review = review_on_call}},
           .config_sections = {config_section()},
           .health_checks = {{kOnCallWarningsPath, check_on_call}},
-          // One more channel's worth is for test pages and Pushover's receipts.
+          // One more channel's worth is for test pages, sign-in links and Pushover's receipts.
           .requests_max = kChannels.size() * work::kRequestsInFlightMax};
 }
 

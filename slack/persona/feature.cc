@@ -12,7 +12,7 @@
 #include "slack/persona/hooks.h"
 #include "slack/persona/model/picture_document.h"
 #include "slack/persona/work/worker.h"
-#include "slack/users/leavers.h"
+#include "slack/users/lookup.h"
 
 namespace slack::persona {
 namespace {
@@ -76,7 +76,7 @@ class PersonaFeature final : public Feature {
     if (event == nullptr) return serve_user(context, account, request);
     const nlohmann::json change = parse_json(event->event_json).value_or(nullptr);
     const nlohmann::json& user = child(change, "user");
-    const bool stored = end_sign_ins_of_leaver(context, change) &&
+    const bool stored = users::record_user_event(context, account.installation, user) &&
                         (!is_slack_id(string_at(user, "id")) ||
                          oncall::store_deactivation(context, string_at(user, "id"),
                                                     true_at(user, "deleted"), event->event_time));

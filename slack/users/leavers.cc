@@ -9,8 +9,7 @@
 
 namespace slack {
 
-bool end_sign_ins_of_leaver(FeatureContext& context, const nlohmann::json& event) {
-  const nlohmann::json& user = child(event, "user");
+bool end_sign_ins_of_leaver(FeatureContext& context, const nlohmann::json& user) {
   const bool deactivated = true_at(user, "deleted");
   const std::string id = string_at(user, "id");
   if (!is_slack_id(id) || !(deactivated || true_at(user, "is_restricted"))) return true;

@@ -7,7 +7,7 @@
 
 namespace slack {
 
-// Takes a user_change event. Returns false if a revocation was needed and could not be stored.
-[[nodiscard]] bool end_sign_ins_of_leaver(FeatureContext& context, const nlohmann::json& event);
+// Takes a user object. Returns false if a revocation was needed and could not be stored.
+[[nodiscard]] bool end_sign_ins_of_leaver(FeatureContext& context, const nlohmann::json& user);
 
 }  // namespace slack

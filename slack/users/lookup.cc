@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "slack/json/json_reader.h"
+#include "slack/users/leavers.h"
 
 namespace slack::users {
 namespace {
@@ -46,6 +47,22 @@ Membership membership_of(const nlohmann::json& user) {
           .workspace = workspace_of(user)};
 }
 
+Person person_of(const nlohmann::json& user, const std::string& installation,
+                 crdt::WallTime asked) {
+  const Membership membership = membership_of(user);
+  const Standing standing = true_at(user, "deleted") ? Standing::kDeactivated
+                            : membership.guest       ? Standing::kGuest
+                                                     : Standing::kMember;
+  return {real_name_of(user),
+          installation,
+          asked,
+          string_at(user, "tz"),
+          standing,
+          membership.workspace,
+          membership.enterprise,
+          hash_of_mail(string_at(child(user, "profile"), "email"))};
+}
+
 }  // namespace
 
 bool Membership::is_outsider(const Tenant& tenant) const {
@@ -73,10 +90,21 @@ Answer finish_lookup(FeatureContext& context, const Query& query, const ApiOutco
   }
   const nlohmann::json body = outcome.json();
   const nlohmann::json& user = child(body, "user");
-  const Person person{real_name_of(user), query.installation, context.slack_time(),
-                      string_at(user, "tz")};
-  if (query.recorded) store_person(context, query.user, person);
-  return {outcome, person, membership_of(user)};
+  if (query.recorded) record_user(context, query.installation, user);
+  return {outcome, person_of(user, query.installation, context.slack_time()), membership_of(user)};
+}
+
+bool record_user(FeatureContext& context, const std::string& installation,
+                 const nlohmann::json& user) {
+  return end_sign_ins_of_leaver(context, user) &&
+         store_person(context, string_at(user, "id"), person_of(user, installation, {}));
+}
+
+bool record_user_event(FeatureContext& context, const std::string& installation,
+                       const nlohmann::json& user) {
+  const bool known = find_person(context, string_at(user, "id"), installation).has_value();
+  if (!known && person_of(user, installation, {}).standing == Standing::kMember) return true;
+  return record_user(context, installation, user);
 }
 
 }  // namespace slack::users

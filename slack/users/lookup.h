@@ -17,7 +17,7 @@ struct Query {
   bool recorded = true;  // Whether the answer is written to the directory.
 };
 
-// What Slack says about a user at this moment. It is never stored.
+// What Slack says about a user at this moment.
 struct Membership {
   std::string team;
   std::string enterprise;
@@ -48,5 +48,13 @@ void lookup(FeatureContext& context, const Query& query, OnAnswer on_answer);
 // The two halves of lookup(), for a caller that schedules the kUserInfo call itself.
 [[nodiscard]] std::string lookup_arguments(const Query& query);
 Answer finish_lookup(FeatureContext& context, const Query& query, const ApiOutcome& outcome);
+
+// Stores a user object of Slack's in the directory. If the user has been deactivated or has become
+// a guest, it also ends their sign-ins. Returns false if the store refused a change.
+bool record_user(FeatureContext& context, const std::string& installation,
+                 const nlohmann::json& user);
+// Like record_user(), but it adds only guests and deactivated users to the directory.
+[[nodiscard]] bool record_user_event(FeatureContext& context, const std::string& installation,
+                                     const nlohmann::json& user);
 
 }  // namespace slack::users

@@ -4,6 +4,8 @@
 
 #include "slack/feature/packed.h"
 #include "slack/inbound/slash_command.h"
+#include "slack/text/ascii.h"
+#include "slack/text/sha256.h"
 #include "slack/text/utf8.h"
 
 namespace slack::users {
@@ -59,21 +61,30 @@ std::optional<Person> find_person(FeatureContext& context, std::string_view user
   return found == entries.end() ? std::nullopt : std::optional(found->second);
 }
 
-void store_person(FeatureContext& context, const std::string& user, Person person) {
-  if (!is_slack_id(user)) return;
+bool store_person(FeatureContext& context, const std::string& user, Person person) {
+  if (!is_slack_id(user)) return true;
   person.name = to_valid_utf8(person.name.substr(0, kPersonNameBytesMax));
   if (person.time_zone.size() > kTimeZoneBytesMax) person.time_zone.clear();
   person.asked = context.slack_time();
-  context.update(std::string(kPersonKeyPrefix) + user, person.asked, [&](crdt::Edit& edit) {
+  return context.update(std::string(kPersonKeyPrefix) + user, person.asked, [&](crdt::Edit& edit) {
     const PersonEntries entries = read_person_entries(edit.document());
     const auto own = entry_of_installation(entries, person.installation);
     if (own == entries.end()) return add_person_entry(edit, entries, person);
     const Person& stored = own->second;
-    if (person.name.empty()) person.name = stored.name;
-    if (person.time_zone.empty()) person.time_zone = stored.time_zone;
-    const bool same = person.name == stored.name && person.time_zone == stored.time_zone;
-    if (!same || stored.stale_at(person.asked)) edit.write(own->first, pack(person));
+    for (const auto text : {&Person::name, &Person::time_zone, &Person::team, &Person::enterprise,
+                            &Person::mail_hash}) {
+      if ((person.*text).empty()) person.*text = stored.*text;
+    }
+    if (person.standing == Standing::kUnknown) person.standing = stored.standing;
+    Person refreshed = stored;
+    refreshed.asked = person.asked;
+    if (pack(refreshed) != pack(person) || stored.stale_at(person.asked))
+      edit.write(own->first, pack(person));
   });
+}
+
+std::string hash_of_mail(std::string_view address) {
+  return address.empty() ? "" : sha256_hex(to_lower(trim(address)));
 }
 
 const std::string& NameCache::operator()(std::string_view id) {

@@ -2,11 +2,12 @@
 //
 // The document "person/<user>" has one entry for each installation that has asked Slack about the
 // user. The first is at the path "facts", which release 0.2.0 also reads and writes. The others are
-// at "via/<installation>". An entry holds no roles, so no access check can depend on a stale one.
+// at "via/<installation>". Only sign-ins without Slack rely on a stored Standing.
 #pragma once
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
@@ -23,6 +24,9 @@ inline constexpr std::string_view kPersonKeyPrefix = "person/";
 // Only Slack Connect and Enterprise Grid give a user several. A further one replaces the oldest.
 inline constexpr std::size_t kPersonEntriesMax = 8;
 
+// What Slack last said about a user's account. Entries store these numbers.
+enum class Standing : std::uint8_t { kUnknown, kMember, kGuest, kDeactivated };
+
 struct Person {
   static constexpr std::chrono::days kFreshFor{7};
 
@@ -30,11 +34,20 @@ struct Person {
   std::string installation;  // Through which Slack was asked.
   crdt::WallTime asked{};
   std::string time_zone{};  // An IANA name. Empty if it is unknown.
+  Standing standing = Standing::kUnknown;
+  std::string team{};  // The user's own, which can differ from `installation`.
+  std::string enterprise{};
+  std::string mail_hash{};  // See hash_of_mail(). Empty without the scope users:read.email.
 
   static auto fields(auto& self) {
-    return std::tie(self.name, self.installation, self.asked, self.time_zone);
+    return std::tie(self.name, self.installation, self.asked, self.time_zone, self.standing,
+                    self.team, self.enterprise, self.mail_hash);
   }
 
+  // Whether the user belongs to the installation, as opposed to sharing a channel with it.
+  [[nodiscard]] bool is_at_home() const {
+    return installation == team || installation == enterprise;
+  }
   [[nodiscard]] bool stale_at(crdt::WallTime time) const { return asked + kFreshFor < time; }
 };
 
@@ -47,8 +60,11 @@ using PersonEntries = std::map<std::string, Person>;  // By path.
                                                 std::string_view installation);
 
 // Writes only if the installation's entry is missing, different or stale. Sets `asked`. An empty
-// name or time zone keeps the stored one.
-void store_person(FeatureContext& context, const std::string& user, Person person);
+// or unknown field keeps the stored value. Returns false if the store refused the change.
+bool store_person(FeatureContext& context, const std::string& user, Person person);
+
+// Ignores case. Returns "" for an empty address.
+[[nodiscard]] std::string hash_of_mail(std::string_view address);
 
 // Reads each user's newest name once. The context must outlive it.
 class NameCache {

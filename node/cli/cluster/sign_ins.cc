@@ -61,6 +61,25 @@ int revoke_subject(const SignInOptions& options, AdminClient& client) {
   return wait_outcome(answer->at("wait"), options.wait);
 }
 
+int print_sign_in_link(const SignInOptions& options, AdminClient& client) {
+  const auto answer = client.ask("POST", "/api/v1/sign-ins", {{"user", options.subject}});
+  if (!answer) return failed(answer.error(), client.failure());
+  if (options.json) {
+    std::cout << answer->dump() << "\n";
+    return kDone;
+  }
+  const nlohmann::json& user = slack::child(*answer, "user");
+  std::cout << slack::string_at(*answer, "url") << "\n";
+  std::cerr << "This link signs in " << escape_control(slack::string_at(user, "name")) << " ("
+            << slack::string_at(user, "id") << "). It works once, until "
+            << slack::string_at(*answer, "expires_at") << ".\n";
+  if (slack::true_at(user, "guest")) {
+    std::cerr << "Slack has not confirmed that they are a full member, so they will see only the "
+                 "incidents that they take part in.\n";
+  }
+  return kDone;
+}
+
 // The result lives as long as `command`.
 SignInOptions& configure_sign_in_command(CLI::App& command, Action& action,
                                          int (*run)(const SignInOptions&, AdminClient&)) {
@@ -73,13 +92,21 @@ SignInOptions& configure_sign_in_command(CLI::App& command, Action& action,
 }  // namespace
 
 void add_sign_ins(CLI::App& app, Action& action) {
-  CLI::App* group = app.add_subcommand("sign-ins", "List or revoke sign-ins to the web console");
+  CLI::App* group =
+      app.add_subcommand("sign-ins", "Create, list or revoke sign-ins to the web console");
   group->require_subcommand(1);
   group->footer("Example:\n  muster sign-ins list");
 
   CLI::App* list = group->add_subcommand("list", "List the users and tokens that are signed in");
   configure_sign_in_command(*list, action, list_sign_ins);
   list->footer("Example:\n  muster sign-ins list");
+
+  CLI::App* link =
+      group->add_subcommand("link", "Print a one-time link that signs a Slack user in");
+  SignInOptions& link_options = configure_sign_in_command(*link, action, print_sign_in_link);
+  link->add_option("user", link_options.subject, "A Slack id, a name or an e-mail address")
+      ->required();
+  link->footer("It works while Slack is down.\n\nExample:\n  muster sign-ins link U012AB3CD");
 
   CLI::App* revoke = group->add_subcommand("revoke", "End all sessions of a user or a token");
   SignInOptions& options = configure_sign_in_command(*revoke, action, revoke_subject);

@@ -5,9 +5,7 @@
 
 #include "crdt/base/hash64.h"
 #include "slack/feature/packed.h"
-#include "slack/outbound/markup.h"
-#include "slack/outbound/mrkdwn.h"
-#include "slack/text/unicode.h"
+#include "slack/feature/timeline_key.h"
 
 namespace slack::api {
 namespace {
@@ -17,24 +15,27 @@ constexpr std::string_view kEntryRows = "o";
 constexpr std::string_view kOpenEntryRows = "o0";
 constexpr std::string_view kOtherEntryRows = "o1";
 constexpr std::size_t kEntryNameOffset = kOpenEntryRows.size() + sizeof(std::uint64_t);
-constexpr std::size_t kSearchedUpdateCharsMax = 300;
+constexpr std::string_view kIndexMarkRows = "k";
+constexpr std::string_view kPassageRows = "x";
+constexpr std::string_view kOpenTaskRows = "t";
+constexpr std::size_t kMarksPerIncident = 256;  // Reading these costs as much as indexing one.
 constexpr std::size_t kRowsClearedPerStep = 256;
 constexpr std::size_t kLogRowsPerIncident = 8;  // Reading these costs as much as indexing one.
 
 struct IndexMark {
-  std::uint64_t version = 0;
   std::string entry_key;  // Empty if the incident is not listed.
   std::uint64_t entry_hash = 0;
   std::uint64_t log_row = 0;  // The end of the log when the incident was indexed.
+  crdt::WallTime oldest_record;
 
   static auto fields(auto& self) {
-    return std::tie(self.version, self.entry_key, self.entry_hash, self.log_row);
+    return std::tie(self.entry_key, self.entry_hash, self.log_row, self.oldest_record);
   }
 };
 
 // Raise the leading number when the rows' format or meaning changes.
 std::uint64_t index_basis(const StatusSet& statuses) {
-  std::string basis = "3";
+  std::string basis = "4 " + statuses.initial().name;
   for (const Status& status : statuses.all()) {
     if (status.finished) basis.append(" ").append(status.name);
   }
@@ -47,15 +48,23 @@ std::string entry_key_of(const ChannelId& id, const IncidentSummary& summary) {
          crdt::big_endian(age) + id.name();
 }
 
-std::string entry_value_of(const ChannelId& id, const crdt::Document& document,
-                           const IncidentSummary& summary) {
-  const std::string_view update = read_field(document, FieldId{FieldKind::kUpdate}.path()).value();
-  const std::string text = id.name() + ' ' + summary.channel + " #" + summary.channel_name + ' ' +
-                           plain_text(summary.title) + ' ' +
-                           plain_text(shorten(update, kSearchedUpdateCharsMax, 1000));
-  crdt::ByteWriter out;
-  out.short_run(casefold(text)).short_run(pack(summary));
-  return out.take();
+// Returns the hash of the rows.
+std::uint64_t store_index_rows(const crdt::LocalRows& rows, const std::string& name,
+                               const std::string& entry_key, const IndexedIncident& indexed) {
+  crdt::ByteWriter entry;
+  entry.short_run(search_filter_of(indexed.passages)).short_run(pack(indexed.summary));
+  const std::pair<std::string, crdt::Bytes> all[] = {
+      {entry_key, entry.take()},
+      {std::string(kPassageRows) + name, pack(indexed.passages)},
+      {std::string(kOpenTaskRows) + name,
+       indexed.tasks.empty() ? "" : pack(IncidentTasks{indexed.summary, indexed.tasks})}};
+  std::uint64_t hash = 0;
+  for (const auto& [key, value] : all) {
+    const bool stored = !entry_key.empty() && !value.empty();
+    if (stored) hash = crdt::mix64(hash ^ crdt::hash64(value));
+    if (!key.empty()) stored ? rows.put(key, value) : rows.erase(key);
+  }
+  return hash;
 }
 
 }  // namespace
@@ -77,7 +86,12 @@ crdt::Result<void> IncidentIndex::advance(std::size_t count) {
   if (state().clearing) {
     clear_some();
   } else {
-    result = follow_log(count, statuses);
+    result = expiring_after_ ? expire_some(count, statuses) : follow_log(count, statuses);
+  }
+  const auto horizon = context_.version(std::string(crdt::kHorizonKey));
+  if (!expiring_after_ && horizon && *horizon != state().horizon) {
+    expiring_after_ = "";
+    expiring_to_ = *horizon;
   }
   context_.local_rows().put(kIndexStateRow, pack(state()));
   return result;
@@ -103,6 +117,11 @@ crdt::Result<void> IncidentIndex::follow_log(std::size_t count, const StatusSet&
       if (!key.starts_with(kChannelKeyPrefix) && !key.starts_with(kNoticeKeyPrefix)) continue;
       if (auto id = ChannelId::from_key(key)) changed.insert(*std::move(id));
     }
+    for (const crdt::Bytes& key : row.records) {
+      if (!key.starts_with(kTimelineKind) || !timeline_document(key).starts_with(kChannelKeyPrefix))
+        continue;
+      if (auto id = ChannelId::from_key(timeline_document(key))) changed.insert(*std::move(id));
+    }
     if (changed.size() + ++rows_read / kLogRowsPerIncident < count) return true;
     last = seq;
     return false;
@@ -116,10 +135,32 @@ crdt::Result<void> IncidentIndex::follow_log(std::size_t count, const StatusSet&
   return {};
 }
 
-crdt::Result<void> IncidentIndex::reindex(const ChannelId& id, std::uint64_t log_row,
+crdt::Result<void> IncidentIndex::expire_some(std::size_t count, const StatusSet& statuses) {
+  std::vector<ChannelId> stale;
+  std::optional<std::string> last;
+  std::size_t marks_read = 0;
+  context_.local_rows().scan(
+      kIndexMarkRows, expiring_after_.value_or(""), [&](crdt::BytesView key, const auto& value) {
+        const auto id = ChannelId::from_name(key.substr(kIndexMarkRows.size()));
+        const crdt::WallTime oldest =
+            value ? unpack<IndexMark>(*value).oldest_record : crdt::WallTime::min();
+        if (id && oldest != crdt::WallTime{} && oldest < context_.horizon().of(id->incident_key()))
+          stale.push_back(*id);
+        if (stale.size() + ++marks_read / kMarksPerIncident >= count) last = key;
+        return !last;
+      });
+  for (const ChannelId& id : stale) {
+    if (const auto indexed = reindex(id, std::nullopt, statuses); !indexed) return indexed.error();
+  }
+  expiring_after_ = last;
+  if (!last) state().horizon = expiring_to_;
+  return {};
+}
+
+crdt::Result<void> IncidentIndex::reindex(const ChannelId& id, std::optional<std::uint64_t> log_row,
                                           const StatusSet& statuses) {
   const crdt::LocalRows rows = context_.local_rows();
-  const std::string mark_key = 'k' + id.name();
+  const std::string mark_key = std::string(kIndexMarkRows) + id.name();
   const auto stored = rows.get(mark_key);
   if (!stored) {
     start_over();
@@ -127,25 +168,18 @@ crdt::Result<void> IncidentIndex::reindex(const ChannelId& id, std::uint64_t log
   }
   const auto before = unpack<IndexMark>(stored->value_or(""));
   // A busy incident appears all over a backlog. Reading it once covers all those rows.
-  if (before.log_row >= log_row) return {};
-  const auto version = incident_version(context_, id);
-  if (!version) return version.error();
-  if (*stored && before.version == *version) return {};
-  const auto document = context_.copy_of(id.incident_key());
-  const auto notices = context_.copy_of(id.notice_key());
-  if (!document || !notices) return document ? notices.error() : document.error();
-
-  const IncidentSummary summary = summarize(id, *document, *notices, statuses);
-  IndexMark mark{*version, {}};
-  if (summary.state != IncidentState::kHidden) {
-    std::string value = entry_value_of(id, *document, summary);
-    mark = {*version, entry_key_of(id, summary), crdt::hash64(value)};
-    rows.put(mark.entry_key, std::move(value));
-  }
-  mark.log_row = context_.log_head();
+  if (log_row && before.log_row >= *log_row) return {};
+  const auto indexed = read_for_index(context_, id, statuses);
+  if (!indexed) return indexed.error();
+  const bool listed = indexed->summary.state != IncidentState::kHidden;
+  IndexMark mark{listed ? entry_key_of(id, indexed->summary) : "", 0, context_.log_head(),
+                 indexed->oldest_record};
+  mark.entry_hash = store_index_rows(rows, id.name(), mark.entry_key, *indexed);
   if (!before.entry_key.empty() && before.entry_key != mark.entry_key) rows.erase(before.entry_key);
   rows.put(mark_key, pack(mark));
   state().digest ^= before.entry_hash ^ mark.entry_hash;
+  // The history of the incident that took this one over includes this one's.
+  if (log_row && indexed->merged_into) return reindex(*indexed->merged_into, log_row, statuses);
   return {};
 }
 
@@ -161,9 +195,28 @@ void IncidentIndex::scan(Range range, std::string_view after,
       return true;
     }
     crdt::ByteReader in(*value);
-    const std::string_view search_text = in.short_run();
-    return visit({key, key.substr(kEntryNameOffset), search_text, in.short_run()});
+    const std::string_view search_filter = in.short_run();
+    return visit({key, key.substr(kEntryNameOffset), search_filter, in.short_run()});
   });
+}
+
+void IncidentIndex::scan_tasks(
+    std::string_view after,
+    const std::function<bool(std::string_view name, const IncidentTasks&)>& visit) {
+  if (state().clearing) return;
+  const std::string first = std::string(kOpenTaskRows).append(after);
+  context_.local_rows().scan(kOpenTaskRows, first, [&](crdt::BytesView key, const auto& value) {
+    if (value) return visit(key.substr(kOpenTaskRows.size()), unpack<IncidentTasks>(*value));
+    start_over();
+    return true;
+  });
+}
+
+std::vector<Passage> IncidentIndex::passages(std::string_view name) {
+  const auto stored = context_.local_rows().get(std::string(kPassageRows).append(name));
+  if (stored) return unpack<std::vector<Passage>>(stored->value_or(""));
+  start_over();
+  return {};
 }
 
 }  // namespace slack::api

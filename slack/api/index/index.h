@@ -2,9 +2,11 @@
 //
 // It follows the log only when asked to, so commands do not pay for it. Its rows are:
 //
-//   s                             the State
-//   o <group> <age> <incident>    the text to search, and an IncidentSummary
-//   k <incident>                  the version that was indexed, and the key of its "o" row
+//   s                           the State
+//   o <group> <age> <incident>  a search filter and an IncidentSummary
+//   x <incident>                the passages to search
+//   t <incident>                the IncidentSummary and the open tasks, if there are any
+//   k <incident>                what was indexed, and the key of its "o" row
 #pragma once
 
 #include <cstdint>
@@ -12,20 +14,28 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
-#include "slack/api/index/summary.h"
+#include "slack/api/index/entry.h"
 #include "slack/incident/settings/store.h"
 
 namespace slack::api {
 
 // Valid during a scan's visit.
 struct IndexEntry {
-  std::string_view key;          // Its position, for resuming a scan.
-  std::string_view name;         // "<installation>/<channel>".
-  std::string_view search_text;  // Case-folded.
+  std::string_view key;   // Its position, for resuming a scan.
+  std::string_view name;  // "<installation>/<channel>".
+  std::string_view search_filter;
   std::string_view packed;
 
   [[nodiscard]] IncidentSummary summary() const;
+};
+
+struct IncidentTasks {
+  IncidentSummary summary;
+  std::vector<OpenTask> tasks;
+
+  static auto fields(auto& self) { return std::tie(self.summary, self.tasks); }
 };
 
 class IncidentIndex {
@@ -36,7 +46,9 @@ class IncidentIndex {
   explicit IncidentIndex(FeatureContext& context) : context_(context) {}
 
   // Whether the index reflects the log up to `row`.
-  [[nodiscard]] bool covers(std::uint64_t row) { return state().log_row >= row; }
+  [[nodiscard]] bool covers(std::uint64_t row) {
+    return state().log_row >= row && !expiring_after_;
+  }
   // Equal on peers whose indexes are current and whose data agrees.
   [[nodiscard]] std::uint64_t version() { return state().digest; }
 
@@ -48,16 +60,21 @@ class IncidentIndex {
   // skipped, and makes the index start over.
   void scan(Range range, std::string_view after,
             const std::function<bool(const IndexEntry&)>& visit);
+  // Like scan(), for the incidents with open tasks whose names sort after `after`.
+  void scan_tasks(std::string_view after,
+                  const std::function<bool(std::string_view name, const IncidentTasks&)>& visit);
+  [[nodiscard]] std::vector<Passage> passages(std::string_view name);
 
  private:
   struct State {
     std::uint64_t log_row = 0;
-    std::uint64_t digest = 0;  // The XOR of the hashes of all entries.
-    std::uint64_t basis = 0;   // A hash of the settings on which the entries depend.
-    bool clearing = false;     // The old rows are being erased.
+    std::uint64_t digest = 0;   // The XOR of the hashes of all entries.
+    std::uint64_t basis = 0;    // A hash of the settings on which the entries depend.
+    bool clearing = false;      // The old rows are being erased.
+    std::uint64_t horizon = 0;  // The version of the retention cutoffs that the entries reflect.
 
     static auto fields(auto& self) {
-      return std::tie(self.log_row, self.digest, self.basis, self.clearing);
+      return std::tie(self.log_row, self.digest, self.basis, self.clearing, self.horizon);
     }
   };
 
@@ -65,13 +82,19 @@ class IncidentIndex {
   void start_over() { state_ = State{.clearing = true}; }
   void clear_some();
   [[nodiscard]] crdt::Result<void> follow_log(std::size_t count, const StatusSet& statuses);
-  // Makes the incident's entry reflect the log at least up to `log_row`.
-  [[nodiscard]] crdt::Result<void> reindex(const ChannelId& id, std::uint64_t log_row,
+  // Indexes the incidents again whose records have expired.
+  [[nodiscard]] crdt::Result<void> expire_some(std::size_t count, const StatusSet& statuses);
+  // Makes the incident's entry reflect the log at least up to `log_row`. Without one, it reads the
+  // incident in any case.
+  [[nodiscard]] crdt::Result<void> reindex(const ChannelId& id,
+                                           std::optional<std::uint64_t> log_row,
                                            const StatusSet& statuses);
 
   FeatureContext& context_;
   SettingsCache settings_;
   std::optional<State> state_;
+  std::optional<std::string> expiring_after_;  // The last "k" row that expire_some() has checked.
+  std::uint64_t expiring_to_ = 0;              // The version of the cutoffs that it applies.
 };
 
 }  // namespace slack::api

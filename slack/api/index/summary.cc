@@ -4,8 +4,10 @@
 #include <bit>
 
 #include "crdt/types/handled_set.h"
+#include "slack/incident/model/pages.h"
 #include "slack/incident/model/tasks.h"
 #include "slack/incident/view/phrases.h"
+#include "slack/text/calendar.h"
 
 namespace slack::api {
 namespace {
@@ -18,12 +20,34 @@ void summarize_tasks(const crdt::Document& document, const StatusSet& statuses,
     if (task.removed) continue;
     ++summary.total_tasks;
     if (task.open(statuses)) ++summary.open_tasks;
+    if (const auto due = parse_rfc3339(task.due); due && task.open(statuses))
+      summary.due.push_back(*due);
     if (first == nullptr || task.core < first->core) first = &task;
   }
   if (first == nullptr) return;
   summary.state = IncidentState::kUndeclared;
   summary.started = crdt::WallTime(first->core.created);
   summary.title = excerpt(first->markup());
+}
+
+void summarize_pages(const crdt::Document& document, bool open, IncidentSummary& summary) {
+  std::set<std::string> waited_for;
+  for (const Page& page : read_pages(document)) {
+    std::set<std::string> reached;
+    for (const PageStep& step : page.steps) {
+      for (const std::string& user : split_names(step.people)) {
+        if (reached.insert(user).second) summary.paged.push_back({user, step.at});
+      }
+    }
+    if (open && page.waiting()) {
+      waited_for.merge(reached);
+      summary.last_paged = page.start.at;
+    }
+    if (page.acknowledgements.empty() || summary.acknowledged != crdt::WallTime{}) continue;
+    summary.first_paged = page.start.at;
+    summary.acknowledged = std::max(page.acknowledgements.front().at, page.start.at);
+  }
+  summary.paging = join_names(waited_for);
 }
 
 }  // namespace
@@ -39,6 +63,7 @@ IncidentSummary summarize(const ChannelId& id, const crdt::Document& document,
   summary.participants = join_names(participants_of(document, incident));
   summary.audience = join_names(audience_of(document, incident, notices));
   summarize_tasks(document, statuses, summary);
+  summarize_pages(document, incident.open(), summary);
   summary.conflicts = static_cast<std::uint32_t>(open_conflicts(document).size());
   if (incident.declared) {
     summary.state = incident.resolved() ? IncidentState::kResolved : IncidentState::kOpen;
@@ -71,7 +96,9 @@ bool may_see(const Caller& caller, const IncidentSummary& summary, const AppSett
   if (caller.role == Role::kResponder && has_name(summary.audience, caller.actor())) return true;
   if (summary.privacy != Privacy::kPublic || caller.guest) return false;
   if (caller.user.empty()) return true;
-  if (summary.installation == kDefaultWorkspace) return serves_one_workspace(settings);
+  // Either workspace can be unknown while Slack is down.
+  if (summary.installation == kDefaultWorkspace || caller.team.empty())
+    return serves_one_workspace(settings);
   return summary.installation == caller.team || summary.installation == caller.enterprise;
 }
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 #include <tuple>
+#include <vector>
 
 #include "slack/api/scope.h"
 #include "slack/feature/caller.h"
@@ -18,6 +19,21 @@ enum class IncidentState {
   kOpen,
   kResolved,
   kUndeclared,  // A channel that has only tasks.
+};
+
+struct AlertCount {
+  std::string name;  // Plain text, without the instance.
+  std::uint32_t count = 0;
+
+  static auto fields(auto& self) { return std::tie(self.name, self.count); }
+};
+
+// One person whom a page has reached.
+struct PagedPerson {
+  std::string user;
+  crdt::WallTime at;
+
+  static auto fields(auto& self) { return std::tie(self.user, self.at); }
 };
 
 struct IncidentSummary {
@@ -38,13 +54,21 @@ struct IncidentSummary {
   std::uint32_t open_tasks = 0;
   std::uint32_t total_tasks = 0;
   std::uint32_t conflicts = 0;
-  std::string mark;  // The value of FieldKind::kMark.
+  std::string mark;           // The value of FieldKind::kMark.
+  std::string paging;         // The people whose answer a page is waiting for. See join_names().
+  crdt::WallTime last_paged;  // When the newest page that is waiting began.
+  std::vector<PagedPerson> paged;
+  crdt::WallTime first_paged;       // Of the first page that was acknowledged, if any.
+  crdt::WallTime acknowledged;      // Of the same page.
+  std::vector<crdt::WallTime> due;  // The start of each open task's due day, in UTC.
+  std::vector<AlertCount> alerts;   // Set only in the index.
 
   static auto fields(auto& self) {
     return std::tie(self.state, self.privacy, self.installation, self.channel, self.channel_name,
                     self.title, self.phase, self.severity, self.lead, self.participants,
                     self.audience, self.started, self.resolved, self.updated, self.open_tasks,
-                    self.total_tasks, self.conflicts, self.mark);
+                    self.total_tasks, self.conflicts, self.mark, self.paging, self.last_paged,
+                    self.paged, self.first_paged, self.acknowledged, self.due, self.alerts);
   }
 };
 

@@ -4,6 +4,7 @@
 
 #include "slack/chat/notify/channel_sweep.h"
 #include "slack/chat/notify/notices.h"
+#include "slack/chat/notify/review_reminders.h"
 #include "slack/chat/notify/watched.h"
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/links/links.h"
@@ -89,6 +90,8 @@ class NoticeFeature final : public Feature {
     if (scanned_until_) keep_earliest(deadline, *scan_at_);
     if (!sweep_) sweep_.emplace(context, *shared_);
     keep_earliest(deadline, sweep_->tick());
+    if (!reviews_) reviews_.emplace(context, *shared_);
+    if (!scanned_until_) keep_earliest(deadline, reviews_->tick());
     return deadline;
   }
 
@@ -151,8 +154,8 @@ class NoticeFeature final : public Feature {
       const auto document = context_->copy_of(key);
       if (!id || !document) continue;
       const Incident incident = read_incident(*document, *id);
-      shared_->directory.update(*id, *document, incident,
-                                shared_->settings.get(*context_).statuses);
+      shared_->directory.update(*id, *document, incident, shared_->settings.get(*context_).statuses,
+                                context_->slack_time());
       if (incident.open()) watch(*id);
     }
   }
@@ -164,6 +167,7 @@ class NoticeFeature final : public Feature {
   std::optional<std::string> scanned_until_ = "";  // The last key read. Absent after the scan.
   std::optional<crdt::Instant> scan_at_;
   std::optional<ChannelSweep> sweep_;
+  std::optional<ReviewReminders> reviews_;
 };
 
 }  // namespace

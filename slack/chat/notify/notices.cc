@@ -6,14 +6,19 @@
 #include "slack/chat/notify/courier.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/incident/model/audience.h"
+#include "slack/incident/model/postmortem_parts.h"
 #include "slack/incident/view/narrate.h"
 #include "slack/incident/view/phrases.h"
+#include "slack/incident/view/postmortem.h"
 #include "slack/incident/view/task_lines.h"
+#include "slack/outbound/mrkdwn.h"
 
 namespace slack::chat {
 namespace {
 
 constexpr const char* kSummaryThread = "#";  // An audience.
+// Older conflicts have been on the board for long enough, for example since before an upgrade.
+constexpr std::chrono::hours kConflictAgeMax{7 * 24};
 
 bool is_news_for_thread(const Activity& activity, const Event& event) {
   using enum EventType;
@@ -70,6 +75,8 @@ std::string_view channel_emoji(const Event& event) {
     case kUpdatePosted:
     case kUpdateWithdrawn:
       return "📣";
+    case kPostmortemStateChanged:
+      return "📝";
     case kPlaybookApplied:
       return "📋";
     case kAlertFired:
@@ -224,6 +231,25 @@ std::set<NoticeId> delivered_notices(const NoticeRecord& record) {
   return delivered;
 }
 
+// The author of the latest version is asked to combine them.
+void collect_section_conflicts(Turn& turn, std::vector<Notice>& notices) {
+  for (const std::string_view section : sections_in_conflict(turn.document)) {
+    const crdt::Leaf& latest = *section_versions(turn.document, section).back();
+    const std::string& author = latest.stamp.author;
+    if (!is_user_id(author) || time_of(latest.rank) < turn.now - kConflictAgeMax ||
+        is_shut_out(turn.document, turn.incident, turn.notices, author)) {
+      continue;
+    }
+    std::string line =
+        "📝 Someone else edited the " + std::string(section) + " of <" +
+        escape(postmortem_url(turn.handle.context.settings(), turn.handle.id)) +
+        "|a postmortem> at the same time as you. Both versions are kept. Please combine them.";
+    notices.push_back({notice_id({"section", latest.path, to_string(latest.stamp.request)}), author,
+                       time_of(latest.rank), false,
+                       [line = std::move(line)](MessageBuilder& out) { return out.line(line); }});
+  }
+}
+
 }  // namespace
 
 std::set<std::string> audiences_of(const Activity& activity) {
@@ -276,8 +302,7 @@ void collect_activities(Turn& turn, std::vector<Notice>& notices) {
 }
 
 void collect_conflicts(Turn& turn, std::vector<Notice>& notices) {
-  // Older conflicts have been on the board for long enough, for example since before an upgrade.
-  constexpr std::chrono::hours kConflictAgeMax{7 * 24};
+  collect_section_conflicts(turn, notices);
   for (const Conflict& conflict : find_conflicts(turn.document)) {
     const crdt::Leaf& shown = *conflict.field.shown;
     if (conflict.field.time() < turn.now - kConflictAgeMax) continue;

@@ -5,6 +5,7 @@
 
 #include "crdt/base/hash64.h"
 #include "slack/incident/model/tasks.h"
+#include "slack/incident/settings/reviews.h"
 #include "slack/json/json_reader.h"
 
 namespace slack::chat {
@@ -21,7 +22,7 @@ bool Directory::Entry::may_have(std::string_view user) const {
 }
 
 void Directory::update(const ChannelId& id, const crdt::Document& document,
-                       const Incident& incident, const StatusSet& statuses) {
+                       const Incident& incident, const StatusSet& statuses, crdt::WallTime now) {
   entries_.erase(id);
   if (!incident.channel || incident.merged_into) return;
   Entry entry{incident.channel->channel, incident.open()};
@@ -34,7 +35,9 @@ void Directory::update(const ChannelId& id, const crdt::Document& document,
       }
     }
   }
-  if (entry.open || !entry.assignees.empty()) entries_.emplace(id, std::move(entry));
+  const bool recent = incident.resolved() && !incident.lead.value().empty() &&
+                      now < incident.phase.time() + kPostmortemDelayMax + kPostmortemRemindedWithin;
+  if (entry.open || recent || !entry.assignees.empty()) entries_.emplace(id, std::move(entry));
 }
 
 void Visibility::learn(const ChannelId& channel, crdt::Instant now, const ApiOutcome& outcome) {

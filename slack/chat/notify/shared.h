@@ -18,7 +18,8 @@
 
 namespace slack::chat {
 
-// Lists the incidents that are open or have assigned open tasks. It is rebuilt at startup.
+// Lists the incidents that are open, have assigned open tasks, or may soon need a reminder of their
+// postmortem. It is rebuilt at startup.
 class Directory {
  public:
   struct Entry {
@@ -31,7 +32,7 @@ class Directory {
   };
 
   void update(const ChannelId& id, const crdt::Document& document, const Incident& incident,
-              const StatusSet& statuses);
+              const StatusSet& statuses, crdt::WallTime now);
   [[nodiscard]] const std::map<ChannelId, Entry>& entries() const { return entries_; }
 
  private:

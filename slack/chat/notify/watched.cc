@@ -89,7 +89,7 @@ WatchedIncident::Waits WatchedIncident::examine(const work::LaneGate& opens_at,
 void WatchedIncident::react_to(const Turn& turn) {
   if (std::exchange(document_changed_, false)) {
     handle_.shared.directory.update(handle_.id, turn.document, turn.incident,
-                                    turn.settings.statuses);
+                                    turn.settings.statuses, turn.now);
   }
   const std::size_t position = turn.settings.severity_position(turn.incident.severity.value());
   priority_ = turn.incident.resolved() ? work::Priority::kLow : work::urgency(position);

@@ -1,11 +1,13 @@
 #include "slack/fake/core/users.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <utility>
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/check.h"
 #include "crdt/base/hash64.h"
+#include "crdt/base/number_in.h"
 #include "slack/fake/core/wire.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
@@ -115,6 +117,26 @@ json Users::call(crdt::WallTime now, std::string_view method, const std::string&
   return {{"ok", true}, {"profile", avatar_json(user)}};
 }
 
+json Users::list(const json& arguments, bool with_email) const {
+  constexpr std::size_t kListedUsersMax = 1'000;
+  if (setup_.organization_install && !arguments.contains("team_id"))
+    return refusal("missing_argument");
+  const std::string cursor = string_at(arguments, "cursor");
+  if (!cursor.empty() && !users_.contains(cursor)) return refusal("invalid_cursor");
+  const auto limit =
+      crdt::number_in<std::size_t>(string_at(arguments, "limit")).value_or(kListedUsersMax);
+  json members = json::array();
+  auto next = users_.lower_bound(cursor);
+  for (; next != users_.end() && members.size() < std::min(limit, kListedUsersMax); ++next) {
+    const SlackUser& user = next->second;
+    members.push_back(user_json(user));
+    if (with_email && !user.email.empty()) members.back()["profile"]["email"] = user.email;
+  }
+  return {{"ok", true},
+          {"members", std::move(members)},
+          {"response_metadata", {{"next_cursor", next == users_.end() ? "" : next->first}}}};
+}
+
 // A call that changes nothing causes no event.
 json Users::set_profile(crdt::WallTime now, SlackUser& user, const json& arguments) {
   json fields = object_argument(arguments, "profile");
@@ -163,7 +185,7 @@ json Users::user_json(const SlackUser& user) const {
   json out{{"id", user.id},
            {"team_id", setup_.team},
            {"name", handle(user.id)},
-           {"deleted", false},
+           {"deleted", user.deleted},
            {"is_admin", user.admin},
            {"is_owner", false},
            {"is_bot", false},

@@ -28,6 +28,8 @@ struct SlackUser {
   std::string real_name{};  // Empty selects "User " and the id.
   std::string time_zone = "Etc/UTC";
   std::chrono::seconds utc_offset{0};
+  std::string email{};
+  bool deleted = false;
 };
 
 class Users {
@@ -55,6 +57,8 @@ class Users {
   [[nodiscard]] nlohmann::json call(crdt::WallTime now, std::string_view method,
                                     const std::string& caller, const nlohmann::json& arguments,
                                     const std::string& image);
+  // Answers users.list.
+  [[nodiscard]] nlohmann::json list(const nlohmann::json& arguments, bool with_email) const;
 
  private:
   [[nodiscard]] SlackUser& edit(std::string_view id);

@@ -8,6 +8,7 @@
 #include "slack/incident/change/corrections.h"
 #include "slack/incident/change/lifecycle.h"
 #include "slack/incident/change/page_changes.h"
+#include "slack/incident/change/postmortem_changes.h"
 #include "slack/incident/change/task_commands.h"
 #include "slack/incident/change/undo.h"
 #include "slack/incident/settings/store.h"
@@ -58,6 +59,8 @@ bool apply_command(Draft& draft, const Command& command, std::size_t index) {
     set_mark(draft, *mark);
   } else if (const auto* note_change = std::get_if<ChangeNote>(&command)) {
     change_note(draft, *note_change);
+  } else if (const auto* text = std::get_if<AddToPostmortem>(&command)) {
+    add_to_postmortem(draft, *text);
   } else if (const auto* role = std::get_if<SetRole>(&command)) {
     set_role(draft, *role);
   } else if (const auto* snooze = std::get_if<Snooze>(&command)) {
@@ -79,14 +82,12 @@ bool is_ahead(const crdt::Document& document, const SetField& set) {
 
 void apply_field(Draft& draft, const SetField& set) {
   const FieldId& id = set.field;
+  if (!has_buttons(id.kind)) return draft.refuse({"A button cannot make that change."});
   if (id.kind < FieldKind::kDeclared) {
     const Task* task = draft.task(id.task);
     if (task == nullptr) return draft.refuse({"That task no longer exists."});
     if (id.kind != FieldKind::kRemoved && !require_present(draft, *task)) return;
     draft.show(id.task);
-  } else if (is_correction(id.kind)) {
-    // A button's value is not checked as a command is.
-    return draft.refuse({"Please give that correction again as a command."});
   } else if (shows_conflicts(id.kind) && !ensure_declared(draft)) {
     return;
   }

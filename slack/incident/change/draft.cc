@@ -9,6 +9,7 @@
 #include "slack/incident/change/event_type.h"
 #include "slack/incident/model/alert_marks.h"
 #include "slack/incident/model/incident.h"
+#include "slack/incident/model/postmortem_parts.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/calendar.h"
 
@@ -34,6 +35,8 @@ std::string Draft::value(const FieldId& id) const {
   const bool has_default = id.kind == FieldKind::kStarted || id.kind == FieldKind::kResolvedAt;
   if (has_default && (shown == nullptr || shown->value.empty()))
     return timestamp_text(default_time(id.kind));
+  if (id.kind == FieldKind::kSection && edit_.written(id.path()) == nullptr)
+    return section_markup(document(), id.subject);
   if (shown == nullptr) return std::string(initial_value(id.kind, settings().statuses));
   const auto task = id.kind == FieldKind::kText ? tasks_.find(id.task) : tasks_.end();
   return task != tasks_.end() ? task->second.markup() : value_of(document(), id, *shown);
@@ -222,6 +225,8 @@ void Draft::refresh(const FieldId& id, const crdt::Leaf& leaf) {
     task.markups = {markup, markup == nullptr ? 0U : 1U};
   } else if (id.kind == FieldKind::kStatus) {
     task.status = {&leaf, {}};
+  } else if (id.kind == FieldKind::kDue) {
+    task.due = leaf.value;
   } else if (id.kind == FieldKind::kRemoved) {
     task.removed = leaf.value == kOn;
   } else if (id.kind == FieldKind::kAssignee) {

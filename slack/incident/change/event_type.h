@@ -32,6 +32,14 @@ struct Transition {
       return on ? kTaskRemoved : kTaskRestored;
     case FieldKind::kPosition:
       return kTaskMoved;
+    case FieldKind::kDue:
+      return kTaskDueChanged;
+    case FieldKind::kSection:
+      return kPostmortemEdited;
+    case FieldKind::kReview:
+      return kPostmortemStateChanged;
+    case FieldKind::kKeyEvent:
+      return kKeyEventChosen;
     case FieldKind::kDeclared:
       return on ? kDeclared : kWithdrawn;
     case FieldKind::kTitle:

@@ -19,6 +19,10 @@ bool is_reversible(const Event& event) {
 
 void revert_field(Draft& draft, const FieldId& id, const Event& event) {
   const std::string current = draft.value(id);
+  // Reverting a section would also discard its other versions.
+  if (id.kind == FieldKind::kSection && draft.field(id).in_conflict()) {
+    return draft.refuse({"Someone else has edited that section too. Change it in the console."});
+  }
   if (current == event.after || current == event.before) {
     return change_field(draft, id, event.before);
   }

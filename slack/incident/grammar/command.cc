@@ -36,6 +36,7 @@ struct VerbNamer {
   std::string_view operator()(const SetTime&) const { return "correct"; }
   std::string_view operator()(const SetMark&) const { return "mark"; }
   std::string_view operator()(const ChangeNote&) const { return "correct"; }
+  std::string_view operator()(const AddToPostmortem&) const { return "postmortem"; }
   std::string_view operator()(const SetRole&) const { return "role"; }
   std::string_view operator()(const Snooze&) const { return "snooze"; }
   std::string_view operator()(const StartPage&) const { return "page"; }
@@ -113,8 +114,8 @@ const TypedTime* typed_time_in(const Command& command) {
 
 bool is_change(const Command& command) {
   return holds_any_of<Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
-                      ReopenIncident, SetTime, SetMark, ChangeNote, SetRole, Snooze, StartPage,
-                      Acknowledge>(command);
+                      ReopenIncident, SetTime, SetMark, ChangeNote, AddToPostmortem, SetRole,
+                      Snooze, StartPage, Acknowledge>(command);
 }
 
 std::string_view verb_of(const Command& command) { return std::visit(VerbNamer{}, command); }

@@ -43,6 +43,11 @@ inline constexpr std::string_view kResolved = "resolved";
 inline constexpr std::string_view kPhases[] = {kInvestigating, "identified", "monitoring",
                                                kResolved};
 
+inline constexpr std::string_view kPostmortemSections[] = {"summary", "impact", "cause", "lessons"};
+inline constexpr std::size_t kPostmortemSectionCharsMax = 10'000;
+inline constexpr std::string_view kInReview = "in_review";
+inline constexpr std::string_view kPostmortemStates[] = {"draft", kInReview, "published"};
+
 // "3", "7b" or "7b-3f2a".
 struct TaskRef {
   std::uint32_t number = 0;
@@ -178,6 +183,14 @@ struct SetMark {
   bool operator==(const SetMark&) const = default;
 };
 
+// Adds a paragraph to a section.
+struct AddToPostmortem {
+  std::string section;  // One of kPostmortemSections.
+  std::string text;
+
+  bool operator==(const AddToPostmortem&) const = default;
+};
+
 struct SetRole {
   std::string role;  // Plain text in lower case. Never "lead".
   std::string user;  // Empty for nobody.
@@ -311,10 +324,11 @@ struct Ask {
   bool operator==(const Ask&) const = default;
 };
 
-using Command = std::variant<Show, Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare,
-                             SetIncident, ReopenIncident, SetTime, SetMark, ChangeNote, SetRole,
-                             Snooze, StartPage, Acknowledge, OnCall, List, ShowTask, ShowTimeline,
-                             ShowPast, ShowStats, OpenForm, Export, Help, Ask>;
+using Command =
+    std::variant<Show, Add, Update, TaskAction, Note, RunPlaybook, Undo, Declare, SetIncident,
+                 ReopenIncident, SetTime, SetMark, ChangeNote, AddToPostmortem, SetRole, Snooze,
+                 StartPage, Acknowledge, OnCall, List, ShowTask, ShowTimeline, ShowPast, ShowStats,
+                 OpenForm, Export, Help, Ask>;
 
 [[nodiscard]] std::string to_text(const TaskRef& task);
 [[nodiscard]] std::string to_text(const TypedTime& time);

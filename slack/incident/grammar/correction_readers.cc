@@ -165,10 +165,27 @@ Match read_past_note(const Input& input, Tokens tokens) {
   return names_task ? split_past_note(input, task, tokens.subspan(2)) : std::nullopt;
 }
 
+// "impact: text", "root cause: text", "lessons learned: text"
+Match read_section(const Input& input, Tokens tokens) {
+  if (!input.from_person()) return std::nullopt;
+  if (tokens.size() > 1 && is(tokens[0], "root") && is(tokens[1], "cause"))
+    tokens = tokens.subspan(1);
+  const std::string section = is(tokens[0], "lesson") ? "lessons" : tokens[0].key;
+  if (tokens[0].literal || std::ranges::count(kPostmortemSections, section) == 0)
+    return std::nullopt;
+  const Tokens rest = tokens.subspan(tokens.size() > 1 && is(tokens[1], "learned learnt") ? 2 : 1);
+  if (rest.empty() || (rest.size() == 1 && rest[0].kind == Kind::kColon)) {
+    return ask("Put the text after a colon, as in `" + section + ": TEXT`.", {Show{}, Export{}});
+  }
+  if (rest[0].kind != Kind::kColon) return std::nullopt;
+  return Reading{AddToPostmortem{section, std::string(text_of(rest.subspan(1)))}};
+}
+
 }  // namespace
 
 Match read_correction(const Input& input, Tokens tokens) {
-  for (const auto read : {read_past_note, read_note_change, read_key_time, read_mark}) {
+  for (const auto read :
+       {read_section, read_past_note, read_note_change, read_key_time, read_mark}) {
     if (Match match = read(input, tokens)) return match;
   }
   return std::nullopt;

@@ -81,6 +81,10 @@ struct Labeler {
     return declare.severity ? "Declare with severity " + *declare.severity : "Declare an incident";
   }
 
+  std::string operator()(const AddToPostmortem& add) const {
+    return "Add to the postmortem's " + add.section;
+  }
+
   std::string operator()(const Note& note) const {
     return note.task ? "Add as note to " + numbers_of({*note.task}) : "Add as note";
   }

@@ -57,7 +57,8 @@ bool is_about_tasks(const Command& command) {
 bool has_long_text(const Command& command) {
   const SetIncident* set = std::get_if<SetIncident>(&command);
   const ChangeNote* change = std::get_if<ChangeNote>(&command);
-  return std::holds_alternative<Note>(command) || (set != nullptr && set->update) ||
+  return std::holds_alternative<Note>(command) ||
+         std::holds_alternative<AddToPostmortem>(command) || (set != nullptr && set->update) ||
          (change != nullptr && change->text);
 }
 

@@ -42,8 +42,8 @@ struct Call {
 
 // --- correction_readers.cc ---
 
-// Reads a key time, a mark, a note at a past time, or a change to a note. These come before task
-// numbers, because "20m" and the "13" of "13:50" look like them.
+// Reads a key time, a mark, a note at a past time, a change to a note, or text for the postmortem.
+// These come before task numbers, because "20m" and the "13" of "13:50" look like them.
 [[nodiscard]] Match read_correction(const Input& input, Tokens tokens);
 
 // --- paging_readers.cc ---

@@ -77,6 +77,10 @@ struct LimitCheck {
     return text_excess("update", set.update.value_or(""), kTextCharsMax);
   }
 
+  Excess operator()(const AddToPostmortem& add) const {
+    return text_excess("text", add.text, kTextCharsMax);
+  }
+
   Excess operator()(const SetRole& role) const {
     if (utf8_length(role.role) <= kRoleCharsMax) return std::nullopt;
     return "A role's name can have at most " + std::to_string(kRoleCharsMax) + " characters.";

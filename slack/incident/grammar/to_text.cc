@@ -115,6 +115,8 @@ struct CommandWriter {
     return change.text ? "edit " + note + ": " + *change.text : "remove " + note;
   }
 
+  std::string operator()(const AddToPostmortem& add) const { return add.section + ": " + add.text; }
+
   std::string operator()(const SetTime& set) const {
     return std::string(kKeyTimeNames[static_cast<std::size_t>(set.which)]) + ' ' +
            to_text(set.time);

@@ -90,6 +90,10 @@ constexpr Verb kVerbTable[] = {
      "A closing update needs the colon, because \"resolve DNS issue\" may be a task."},
     {Section::kIncident, Shape::kReopen, "reopen", "re-open unresolve", "reopen",
      "Reopen the resolved incident."},
+    {Section::kIncident, Shape::kCorrection, "impact cause", "", "impact: TEXT;cause: TEXT",
+     "Add a paragraph to the postmortem.",
+     "The colon is required. `summary:` and `lessons:` work too. To edit the text, use the "
+     "console."},
     {Section::kIncident, Shape::kFormat, "export", "postmortem post-mortem", "export [json]",
      "Export the postmortem as Markdown or JSON."},
     {Section::kIncident, Shape::kFollowUps, "follow-ups followups", "", "follow-ups",

@@ -24,30 +24,26 @@ bool replaces_in_merge(const crdt::Leaf& leaf, const crdt::Leaf& held) {
 
 bool are_rivals(const crdt::Leaf& one, const crdt::Leaf& other) {
   const auto id = FieldId::from_path(one.path);
-  return id && id->kind != FieldKind::kText && shows_conflicts(id->kind) &&
+  return id && id->kind != FieldKind::kText &&
+         (shows_conflicts(id->kind) || id->kind == FieldKind::kSection) &&
          one.value != other.value && std::min(one.rank, other.rank) > crdt::kLowestRank;
 }
 
-// Returns the dots of the target's values that must stay beside their copied rivals.
-std::vector<crdt::Dot> copy_fields(const crdt::Document& source, crdt::Edit& edit,
-                                   bool keep_rivals) {
-  std::vector<crdt::Dot> kept;
+void copy_fields(const crdt::Document& source, crdt::Edit& edit, bool keep_rivals) {
   const crdt::Document& target = edit.document();
   for (const auto& [name, leaves] : source.groups()) {
     for (const crdt::Leaf& leaf : leaves) {
       if (!is_merged_path(leaf.path) || &leaf != read_field(source, leaf.path).shown) continue;
       const crdt::Leaf* held = target.winner(leaf.path);
-      if (keep_rivals && held != nullptr && are_rivals(*held, leaf)) {
-        for (const crdt::Leaf& own : target.at(leaf.path)) kept.push_back(own.dot);
-      } else if (held != nullptr && !replaces_in_merge(leaf, *held)) {
-        continue;
-      }
+      const bool rivals = keep_rivals && held != nullptr && are_rivals(*held, leaf);
+      if (!rivals && held != nullptr && !replaces_in_merge(leaf, *held)) continue;
       edit.write_ranked(leaf.path, leaf.value, leaf.rank, leaf.stamp);
+      if (!rivals) continue;
+      for (const crdt::Leaf& own : target.at(leaf.path)) edit.keep(own.dot);
     }
   }
   const std::uint32_t number = highest_task_number(source);
   if (number > highest_task_number(target)) edit.write(kNumberPath, std::to_string(number));
-  return kept;
 }
 
 void mark_merged(FeatureContext& context, const ChannelId& id, const std::string& into) {
@@ -71,17 +67,12 @@ bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& t
   const std::vector<ChannelId> known = sources_of(edit->document());
   // A later merge must not bring back a conflict that has been settled.
   const bool first = std::ranges::count(known, source) == 0;
-  const auto kept =
-      copy_fields(*document, *edit, first && differences == Differences::kBecomeConflicts);
+  copy_fields(*document, *edit, first && differences == Differences::kBecomeConflicts);
   for (const ChannelId& id : sources) {
     if (id != target && std::ranges::count(known, id) == 0)
       edit->write(std::string(kSourcesPath) + '/' + id.name(), "");
   }
-  if (edit->empty()) return true;
-  crdt::Delta delta = edit->finish();
-  std::erase_if(delta.killed,
-                [&](const crdt::Dot& dot) { return std::ranges::count(kept, dot) > 0; });
-  return context.commit({{{key, std::move(delta)}}, {}});
+  return edit->empty() || context.commit({{{key, edit->finish()}}, {}});
 }
 
 void merge_incidents(FeatureContext& context, const std::vector<ChannelId>& incidents,

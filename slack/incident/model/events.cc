@@ -20,7 +20,7 @@ struct EventInfo {
 };
 
 // Indexed by EventType.
-constexpr std::array<EventInfo, 47> kEventInfo{{
+constexpr std::array<EventInfo, 51> kEventInfo{{
     {"task.added"},
     {"task.edited", FieldKind::kText},
     {"task.status_changed", FieldKind::kStatus},
@@ -31,6 +31,7 @@ constexpr std::array<EventInfo, 47> kEventInfo{{
     {"task.removed", FieldKind::kRemoved},
     {"task.restored", FieldKind::kRemoved},
     {"task.moved", FieldKind::kPosition},
+    {"task.due_changed", FieldKind::kDue},
     {"followup.created"},
     {"note.added"},
     {"note.removed"},
@@ -49,6 +50,9 @@ constexpr std::array<EventInfo, 47> kEventInfo{{
     {"playbook.applied", FieldKind::kPlaybook},
     {"playbook.withdrawn", FieldKind::kPlaybook},
     {"reminders.snoozed", FieldKind::kSnooze},
+    {"postmortem.edited", FieldKind::kSection},
+    {"postmortem.state_changed", FieldKind::kReview},
+    {"postmortem.key_event_changed", FieldKind::kKeyEvent},
     {"incident.start_corrected", FieldKind::kStarted},
     {"incident.detection_corrected", FieldKind::kDetected},
     {"incident.resolution_corrected", FieldKind::kResolvedAt},

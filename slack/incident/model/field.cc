@@ -16,10 +16,10 @@ namespace slack::incident {
 namespace {
 
 // Indexed by FieldKind. A name that ends in a slash is followed by the subject.
-constexpr std::array<std::string_view, 19> kFieldNames{
-    "text",     "status",  "who/",     "removed",   "top",    "declared",  "title",
-    "severity", "lead",    "role/",    "phase",     "update", "playbook/", "snooze",
-    "pinned",   "started", "detected", "resolved/", "mark"};
+constexpr std::array<std::string_view, 23> kFieldNames{
+    "text",        "status", "who/",  "removed", "top",      "due",       "declared", "title",
+    "severity",    "lead",   "role/", "phase",   "update",   "playbook/", "snooze",   "pinned",
+    "postmortem/", "review", "key/",  "started", "detected", "resolved/", "mark"};
 
 // Whether `leaf` is from a second handling of its request whose first value has been replaced.
 bool is_echo(const crdt::Document& document, crdt::Document::Siblings siblings,
@@ -66,8 +66,9 @@ std::string_view initial_value(FieldKind kind, const StatusSet& statuses) {
   using enum FieldKind;
   if (kind == kStatus) return statuses.initial().name;
   if (kind == kPhase) return kInvestigating;
+  if (kind == kReview) return kPostmortemStates[0];
   const bool flag = kind == kAssignee || kind == kRemoved || kind == kDeclared ||
-                    kind == kPlaybook || kind == kPinned;
+                    kind == kPlaybook || kind == kPinned || kind == kKeyEvent;
   return flag ? kOff : "";
 }
 

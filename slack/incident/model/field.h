@@ -22,6 +22,7 @@ enum class FieldKind {
   kAssignee,  // t/<task>/who/<user>: a flag.
   kRemoved,   // t/<task>/removed: a flag.
   kPosition,  // t/<task>/top: a number. Tasks with higher numbers are listed first.
+  kDue,       // t/<task>/due: a date such as 2026-03-01, or empty.
   kDeclared,  // i/declared: a flag.
   kTitle,     // i/title: markup.
   kSeverity,  // i/severity
@@ -32,6 +33,10 @@ enum class FieldKind {
   kPlaybook,  // i/playbook/<name>: a flag.
   kSnooze,    // i/snooze: Unix seconds until which reminders pause.
   kPinned,    // m/<ts>/pinned: a flag.
+  // The postmortem. See postmortem_parts.h.
+  kSection,   // i/postmortem/<section>: Markdown, escaped as markup.
+  kReview,    // i/review: one of kPostmortemStates.
+  kKeyEvent,  // i/key/<entry>: a flag that puts a timeline entry into the postmortem.
   // Corrections. A time is in RFC 3339 form, or empty for the default.
   kStarted,     // i/started
   kDetected,    // i/detected
@@ -42,7 +47,7 @@ enum class FieldKind {
 struct FieldId {
   FieldKind kind = FieldKind::kText;
   std::string task{};     // The id of the task, for a task's field.
-  std::string subject{};  // The user, role, playbook, message or request in the path.
+  std::string subject{};  // The user, role, playbook, message, section or request in the path.
 
   [[nodiscard]] std::string path() const;
   [[nodiscard]] static std::optional<FieldId> from_path(std::string_view path);
@@ -54,6 +59,15 @@ struct FieldId {
 [[nodiscard]] bool shows_conflicts(FieldKind kind);
 
 [[nodiscard]] inline bool is_correction(FieldKind kind) { return kind >= FieldKind::kStarted; }
+
+[[nodiscard]] inline bool is_in_postmortem(FieldKind kind) {
+  return kind >= FieldKind::kSection && kind <= FieldKind::kKeyEvent;
+}
+
+// Whether a button may set the field. A button's value is not checked as a command is.
+[[nodiscard]] inline bool has_buttons(FieldKind kind) {
+  return kind != FieldKind::kDue && !is_in_postmortem(kind) && !is_correction(kind);
+}
 
 // The value of a field that nobody has written.
 [[nodiscard]] std::string_view initial_value(FieldKind kind, const StatusSet& statuses);

@@ -72,6 +72,8 @@ void read_leaf(const crdt::Document& document, std::string_view path, std::strin
     task.markups = siblings;
   } else if (field == "removed") {
     task.removed = read_field(document, path, siblings).value() == kOn;
+  } else if (field == "due") {
+    task.due = read_field(document, path, siblings).value();
   } else if (field == "top") {
     const std::string_view position = read_field(document, path, siblings).value();
     task.position = crdt::number_in<std::uint64_t>(position).value_or(0);

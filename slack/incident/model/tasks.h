@@ -78,6 +78,7 @@ struct Task {
   crdt::Document::Siblings markups;
   bool removed = false;
   std::uint64_t position = 0;
+  std::string_view due;         // A date, or empty.
   crdt::WallTime last_changed;  // The epoch if it has not changed since it was added.
 
   // "7", "7a", "7a-3f2a".
@@ -108,6 +109,11 @@ struct TaskList {
 // Only the tasks that `refs` can mean; labels are those of the whole list. number_max stays 0.
 [[nodiscard]] TaskList read_tasks_called(const crdt::Document& document,
                                          std::span<const TaskRef> refs);
+
+// Whether a due day has ended in UTC. `due` is its start.
+[[nodiscard]] inline bool is_overdue(crdt::WallTime due, crdt::WallTime now) {
+  return due + std::chrono::days(1) <= now;
+}
 
 // Returns the highest number that a task of the document has ever had.
 [[nodiscard]] std::uint32_t highest_task_number(const crdt::Document& document);

@@ -52,7 +52,7 @@ std::vector<Offer> offers_for(const Remark& remark, const Draft& draft) {
   };
   if (remark.kind == Remark::Kind::kReplaced) return {{"Put back", set(remark.theirs)}};
   if (remark.kind != Remark::Kind::kKeptNewer && remark.kind != Remark::Kind::kStale) return {};
-  if (is_correction(remark.field.kind)) return {};  // See apply_field().
+  if (!has_buttons(remark.field.kind)) return {};
   return {{"Use mine", set(remark.yours)}, {"Keep", {Dismiss{}}}};
 }
 
@@ -116,10 +116,11 @@ void warn_if_resolved(MessageBuilder& out, const Draft& draft) {
   const std::string_view title = before.title.value();
   out.last_line("The incident " + (title.empty() ? "" : in_quotes(title) + ' ') + "is resolved" +
                 (adds ? ", so new tasks are follow-ups." : "."));
-  const bool deliberate =
-      draft.undoing() || std::ranges::all_of(events, [](const Event& event) {
-        return event.type == EventType::kTaskFinished || is_correction(event.type);
-      });
+  const bool deliberate = draft.undoing() || std::ranges::all_of(events, [](const Event& event) {
+                            return event.type == EventType::kTaskFinished ||
+                                   event.type == EventType::kPostmortemEdited ||
+                                   is_correction(event.type);
+                          });
   if (deliberate || superseded) return;
   out.buttons({offer_command("Reopen it", "reopen"),
                offer_command("Declare the next incident", "declare")});

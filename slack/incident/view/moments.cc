@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "crdt/base/byte_io.h"
 #include "slack/incident/model/messages.h"
 #include "slack/incident/model/notes.h"
 #include "slack/incident/view/phrases.h"
@@ -14,6 +15,7 @@ namespace {
 // Messages appear by themselves, and the rest is of no interest after the fact.
 bool is_bookkeeping(const Event& event) {
   return event.type == EventType::kSnoozed || event.type == EventType::kTaskMoved ||
+         event.type == EventType::kPostmortemEdited || event.type == EventType::kKeyEventChosen ||
          (event.type >= EventType::kMessagePinned && event.type <= EventType::kDeclaredElsewhere);
 }
 
@@ -33,7 +35,7 @@ std::vector<Moment> message_moments(const TimelineSource& source, std::size_t ch
       text += in_quotes(content.text, chars_max);
     }
     if (content.edited != crdt::WallTime{}) text += " (edited)";
-    moments.push_back({time_of_ts(message.ts), std::move(text)});
+    moments.push_back({"m" + std::string(message.ts), time_of_ts(message.ts), std::move(text)});
   }
   return moments;
 }
@@ -44,7 +46,8 @@ Moment note_moment(const RecordedNote& note, const Narrator& narrator) {
   std::string text = mention(note.author) + ' ' + narrator.deeds({.events = {event}}).front();
   if (!note.added.at.empty()) text += " (added later)";
   if (!note.editor.empty()) text += " (edited by " + mention(note.editor) + ')';
-  return {note.time, std::move(text), event.type, note.author, event.subject, event.after};
+  return {'n' + event.subject, note.time,     std::move(text), event.type,
+          note.author,         event.subject, event.after};
 }
 
 void add_deeds(std::vector<Moment>& moments, Activity activity, const Narrator& narrator,
@@ -57,8 +60,11 @@ void add_deeds(std::vector<Moment>& moments, Activity activity, const Narrator& 
     activity.events.front().subject.clear();  // Shows it although a playbook added it.
   }
   const std::string_view undo = activity.undoes == crdt::RequestId{} ? "" : " (undo)";
+  const std::string id = 'a' + crdt::to_hex(crdt::big_endian(activity.request.high)) + '-';
+  std::size_t index = 0;
   for (const std::string& deed : narrator.deeds(activity)) {
-    moments.push_back({activity.time, mention(activity.actor).append(" ").append(deed).append(undo),
+    moments.push_back({id + std::to_string(index++), activity.time,
+                       mention(activity.actor).append(" ").append(deed).append(undo),
                        activity.events.front().type, activity.actor});
   }
 }

@@ -16,6 +16,7 @@ namespace slack::incident {
 inline constexpr std::string_view kSlackUrl = "https://slack.com/";
 
 struct Moment {
+  std::string id;  // The same on all peers. It can be part of a path.
   crdt::WallTime time;
   std::string text;                            // A sentence in markup.
   EventType type = EventType::kMessagePinned;  // Of its activity's first event.
@@ -34,6 +35,10 @@ struct TimelineSource {
 // With `task`, returns only what concerns the task with that id.
 [[nodiscard]] std::vector<Moment> moments_of(const TimelineSource& source, const Narrator& narrator,
                                              std::string_view task = {});
+
+[[nodiscard]] inline bool is_key_event(const crdt::Document& document, const Moment& moment) {
+  return read_field(document, FieldId{FieldKind::kKeyEvent, {}, moment.id}.path()).value() == kOn;
+}
 
 [[nodiscard]] std::string permalink(std::string_view workspace_url, const std::string& channel,
                                     std::string_view ts, std::string_view thread_ts);

@@ -82,6 +82,10 @@ class DeedWriter {
       case kTaskMoved:
         return "moved " + task_name(event) +
                (activity_.undoes == crdt::RequestId{} ? " to the top" : " back");
+      case kTaskDueChanged:
+        return event.after.empty()
+                   ? "removed the due date of " + task_name(event)
+                   : "made " + task_name(event) + " due on " + value(FieldKind::kDue, event.after);
       case kFollowUpCreated:
         return find(EventType::kResolved) != nullptr ? ""
                                                      : "made " + task_name(event) + " a follow-up";
@@ -232,6 +236,12 @@ class DeedWriter {
         return "snoozed the reminders for " +
                duration_text(crdt::WallTime(std::chrono::seconds(*until)) -
                              std::chrono::floor<std::chrono::seconds>(activity_.time));
+      case kPostmortemEdited:
+        return "updated the postmortem's " + escaped(event.subject, kRoleCharsMax);
+      case kPostmortemStateChanged:
+        return "marked the postmortem as " + value(FieldKind::kReview, event.after);
+      case kKeyEventChosen:
+        return event.after == kOn ? "chose a key event" : "removed a key event";
       case kMessagePinned:
         return "added a message to the timeline";
       case kMessageUnpinned:

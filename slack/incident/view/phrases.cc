@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "slack/inbound/slash_command.h"
+#include "slack/incident/grammar/command.h"
 #include "slack/incident/model/incident.h"
 #include "slack/outbound/markup.h"
 #include "slack/outbound/mrkdwn.h"
@@ -120,8 +121,10 @@ std::string value_phrase(const FieldId& id, std::string_view value, const Settin
   if (is_correction(id.kind))
     return utc_text(parse_rfc3339(value).value_or(crdt::WallTime())) + " UTC";
   if (id.kind == kSeverity) return escaped(settings.severity_label(value), kWordCharsMax);
-  if (id.kind == kPhase) return escaped(value, kWordCharsMax);
-  if (id.kind == kText || id.kind == kTitle || id.kind == kUpdate) {
+  if (id.kind == kReview && value == kInReview) return "in review";
+  if (id.kind == kPhase || id.kind == kDue || id.kind == kReview)
+    return escaped(value, kWordCharsMax);
+  if (id.kind == kText || id.kind == kTitle || id.kind == kUpdate || id.kind == kSection) {
     std::string text = shorten(value, 120, 250);
     std::ranges::replace(text, '\n', ' ');
     return "“" + text + "”";
@@ -133,6 +136,9 @@ std::string field_phrase(const FieldId& id, std::string_view label) {
   using enum FieldKind;
   if (!id.task.empty()) return '#' + std::string(label);
   if (id.kind == kRole) return "The " + escaped(id.subject, kWordCharsMax) + " role";
+  if (id.kind == kSection) return "The postmortem's " + escaped(id.subject, kWordCharsMax);
+  if (id.kind == kReview) return "The postmortem";
+  if (id.kind == kKeyEvent) return "That key event";
   if (id.kind == kTitle) return "The title";
   if (id.kind == kSeverity) return "The severity";
   if (id.kind == kLead) return "The lead";

@@ -15,6 +15,11 @@ struct PostmortemSource {
   NameOf name_of;
 };
 
+// The address of the console's page on which the postmortem is written.
+[[nodiscard]] inline std::string postmortem_url(const AppSettings& settings, const ChannelId& id) {
+  return settings.console_url + "/ui/#/incidents/" + id.name() + "/postmortem";
+}
+
 [[nodiscard]] std::string postmortem_markdown(const PostmortemSource& source);
 [[nodiscard]] std::string postmortem_json(const PostmortemSource& source);
 

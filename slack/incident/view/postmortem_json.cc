@@ -2,6 +2,7 @@
 
 #include "slack/incident/model/messages.h"
 #include "slack/incident/model/notes.h"
+#include "slack/incident/model/postmortem_parts.h"
 #include "slack/incident/view/durations.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/postmortem.h"
@@ -19,16 +20,22 @@ class JsonExporter {
 
   Json all() const {
     const std::string channel = incident_.channel ? incident_.channel->channel : "";
-    return {{"version", 1},
-            {"exported_at", time(source_.now)},
-            {"channel",
-             {{"id", channel},
-              {"name", or_null(source_.name_of(channel))},
-              {"url", permalink(source_.timeline)}}},
-            {"incident", incident()},
-            {"tasks", tasks()},
-            {"messages", messages()},
-            {"events", events()}};
+    Json out = {{"version", 1},
+                {"exported_at", time(source_.now)},
+                {"channel",
+                 {{"id", channel},
+                  {"name", or_null(source_.name_of(channel))},
+                  {"url", permalink(source_.timeline)}}},
+                {"incident", incident()},
+                {"tasks", tasks()},
+                {"messages", messages()},
+                {"events", events()},
+                {"state", postmortem_state(source_.timeline.document)},
+                {"key_events", key_events()}};
+    for (const std::string_view section : kPostmortemSections) {
+      out[std::string(section)] = text(section_markup(source_.timeline.document, section));
+    }
+    return out;
   }
 
  private:
@@ -90,7 +97,19 @@ class JsonExporter {
                      {"assignees", assignees},
                      {"created_at", time(crdt::WallTime(task.core.created))},
                      {"finished_at", finished ? time(*finished) : Json()},
+                     {"due", or_null(task.due)},
                      {"follow_up", incident_.resolved() && !finished}});
+    }
+    return out;
+  }
+
+  Json key_events() const {
+    const TaskList list = read_tasks(source_.timeline.document);
+    Json out = Json::array();
+    for (const Moment& moment :
+         moments_of(source_.timeline, {source_.settings, task_lookup(list), kTextCharsMax})) {
+      if (!is_key_event(source_.timeline.document, moment)) continue;
+      out.push_back({{"id", moment.id}, {"time", time(moment.time)}, {"text", text(moment.text)}});
     }
     return out;
   }

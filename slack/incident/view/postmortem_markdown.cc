@@ -1,8 +1,10 @@
+#include "slack/incident/model/postmortem_parts.h"
 #include "slack/incident/view/durations.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/postmortem.h"
 #include "slack/incident/view/task_lines.h"
 #include "slack/outbound/mrkdwn.h"
+#include "slack/text/markdown.h"
 
 namespace slack::incident {
 namespace {
@@ -16,7 +18,14 @@ class MarkdownWriter {
     const std::string_view title = incident_.title.value();
     out_ = "# " + (title.empty() ? "Incident in " + channel() : text(title)) + '\n';
     write_summary();
-    write_moments();
+    write_sections();
+    const Narrator narrator{source_.settings, task_lookup(tasks_), kTextCharsMax};
+    const std::vector<Moment> moments = moments_of(source_.timeline, narrator);
+    std::vector<Moment> chosen = moments;
+    std::erase_if(chosen,
+                  [&](const Moment& one) { return !is_key_event(source_.timeline.document, one); });
+    write_moments("Key events", chosen);
+    write_moments("Timeline", moments);
     write_tasks();
     write_follow_ups();
     return std::move(out_);
@@ -88,13 +97,25 @@ class MarkdownWriter {
     fact(incident_.resolved() ? "Duration" : "Duration so far",
          duration_text(incident_duration(incident_, source_.now)) + " (" + phases + ')');
     if (!incident_.update.value().empty()) fact("Latest update", text(incident_.update.value()));
+    const std::string_view state = postmortem_state(source_.timeline.document);
+    if (state != kPostmortemStates[0]) fact("Postmortem", shown(FieldKind::kReview, state));
   }
 
-  void write_moments() {
-    const Narrator narrator{source_.settings, task_lookup(tasks_), kTextCharsMax};
-    const std::vector<Moment> moments = moments_of(source_.timeline, narrator);
+  void write_sections() {
+    for (const std::string_view section : kPostmortemSections) {
+      const auto versions = section_versions(source_.timeline.document, section);
+      if (!versions.empty()) out_ += "\n## " + capitalized(std::string(section)) + '\n';
+      for (const crdt::Leaf* version : versions) {
+        if (versions.size() > 1)
+          out_ += "\n*Version by " + text(mention(version->stamp.author)) + ":*\n";
+        out_ += '\n' + contained_markdown(to_named_lines(version->value, source_.name_of));
+      }
+    }
+  }
+
+  void write_moments(std::string_view heading, const std::vector<Moment>& moments) {
     if (moments.empty()) return;
-    table("Timeline", {"Time (UTC)", "Elapsed", "Event"});
+    table(heading, {"Time (UTC)", "Elapsed", "Event"});
     const std::int64_t start =
         unix_seconds(incident_.declared ? incident_.started_at : moments.front().time);
     for (const Moment& moment : moments) {
@@ -125,7 +146,9 @@ class MarkdownWriter {
     for (const Task& task : tasks_.tasks) {
       if (task.removed || task.finished(statuses)) continue;
       out_.append("- [ ] Task ").append(task.label()).append(": ").append(text(task.markup()));
-      out_.append(" (").append(assignees(task)).append(")\n");
+      out_.append(" (").append(assignees(task));
+      if (!task.due.empty()) out_.append(", due ").append(text(escape(task.due)));
+      out_ += ")\n";
     }
   }
 

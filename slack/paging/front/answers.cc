@@ -154,13 +154,18 @@ RouteResponse serve_link(PageStore& store, const RouteRequest& request) {
   const auto ticket = redeem_token(store.context(), request.query.at("t"));
   if (!ticket) return web_page(404, "This link does not work", kInvalidTicket);
   const TicketState state = state_of(store, *ticket);
+  const PageButton acknowledge{"Acknowledge"};
+  std::vector<PageButton> buttons;
+  if (!ticket->pages.empty())
+    buttons.push_back({"Open the incident", "sign-in?" + form_encode("t", request.query.at("t"))});
   if (request.route.method == "GET") {
-    return state.waiting ? web_page(200, "You are being paged", state.titles, "Acknowledge")
-                         : web_page(200, state.heading, state.titles);
+    if (state.waiting) buttons.insert(buttons.begin(), acknowledge);
+    return web_page(200, state.waiting ? "You are being paged" : state.heading, state.titles,
+                    buttons);
   }
   const auto answer = answer_ticket(store, *ticket);
-  return answer ? web_page(200, *answer, state.titles)
-                : web_page(503, "Not acknowledged", kAcknowledgementFailed, "Acknowledge");
+  return answer ? web_page(200, *answer, state.titles, buttons)
+                : web_page(503, "Not acknowledged", kAcknowledgementFailed, {acknowledge});
 }
 
 Outcome handle_button(PageStore& store, const ButtonPress& press) {

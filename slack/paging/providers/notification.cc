@@ -5,6 +5,13 @@
 
 namespace slack::paging {
 
+bool is_personal(const Contact& contact) {
+  constexpr std::size_t kSecretTopicCharsMin = 20;  // Anyone who guesses a topic can read it.
+  if (contact.channel == Channel::kNtfy) return contact.address.size() >= kSecretTopicCharsMin;
+  return contact.channel == Channel::kEmail || contact.channel == Channel::kSms ||
+         contact.channel == Channel::kPushover;
+}
+
 std::string cut_to_bytes(std::string_view text, std::size_t bytes_max) {
   constexpr std::string_view kMark = "...";  // An ellipsis would halve the size of an SMS.
   std::string valid = to_valid_utf8(text);

@@ -11,6 +11,7 @@
 namespace slack::paging {
 
 inline constexpr std::string_view kAcknowledgePath = "/paging/ack";
+inline constexpr std::string_view kSignInPath = "/paging/sign-in";
 inline constexpr std::string_view kTextReplyPath = "/paging/twilio/sms";
 inline constexpr std::string_view kKeyPressPath = "/paging/twilio/call";
 inline constexpr std::string_view kDeliveryReportPath = "/paging/twilio/status";
@@ -36,11 +37,18 @@ struct Notification {
   std::string base_url{};  // Of the paths above.
   std::string token{};     // Acknowledges the subjects.
   std::string code{};      // Does the same in a reply by SMS.
+  bool signs_in = false;   // The token also signs the user in.
+
+  // Whether the user has asked for this message in order to sign in.
+  [[nodiscard]] bool is_only_sign_in() const { return signs_in && subjects.empty(); }
 
   [[nodiscard]] std::string link(std::string_view path = kAcknowledgePath) const {
     return base_url + std::string(path) + "?t=" + token;
   }
 };
+
+// Whether only the contact's owner can read its messages, so that they may sign that person in.
+[[nodiscard]] bool is_personal(const Contact& contact);
 
 // Shortens text to at most `bytes_max` bytes of valid UTF-8, ending with "..." if it was longer.
 [[nodiscard]] std::string cut_to_bytes(std::string_view text, std::size_t bytes_max);

@@ -28,21 +28,26 @@ HttpCall ntfy_call(const PagingSettings& settings, const Notification& notificat
                                    {"url", notification.link()},
                                    {"method", "POST"},
                                    {"clear", true}};
-  const nlohmann::json body{{"topic", notification.contact.address},
-                            {"title", cut_to_bytes(notification.title, kPushTitleBytesMax)},
-                            {"message", cut_to_bytes(notification.text, kPushTextBytesMax)},
-                            {"priority", 5},
-                            {"tags", {"rotating_light"}},
-                            {"click", notification.link()},
-                            {"actions", nlohmann::json::array({acknowledge})},
-                            {"sequence_id", notification.id}};
+  nlohmann::json body{{"topic", notification.contact.address},
+                      {"title", cut_to_bytes(notification.title, kPushTitleBytesMax)},
+                      {"message", cut_to_bytes(notification.text, kPushTextBytesMax)},
+                      {"priority", 5},
+                      {"tags", {"rotating_light"}},
+                      {"click", notification.link()},
+                      {"actions", nlohmann::json::array({acknowledge})},
+                      {"sequence_id", notification.id}};
+  if (notification.is_only_sign_in()) {
+    for (const char* key : {"priority", "tags", "actions"}) body.erase(key);
+    body["click"] = notification.link(kSignInPath);
+  }
   return with_ntfy_token(settings, {.url = settings.ntfy.url + '/', .body = json_text(body)});
 }
 
 // Only a push about one page repeats, since only that can be canceled when the page ends.
 HttpCall pushover_call(const PagingSettings& settings, const Notification& notification) {
   const bool repeats = notification.subjects.size() == 1;
-  const std::string link = notification.link();
+  const bool pages = !notification.is_only_sign_in();
+  const std::string link = notification.link(pages ? kAcknowledgePath : kSignInPath);
   const bool fits = link.size() <= kPushoverUrlCharsMax;
   return form_call(
       settings.pushover.url + "/1/messages.json",
@@ -51,8 +56,12 @@ HttpCall pushover_call(const PagingSettings& settings, const Notification& notif
        {"title", cut_to_bytes(notification.title, kPushTitleBytesMax)},
        {"message", cut_to_bytes(notification.text, kPushTextBytesMax)},
        {"url", fits ? link : notification.incident_url},
-       {"url_title", fits ? "Acknowledge" : "Open the incident"},
-       {"priority", repeats ? "2" : "1"},
+       {"url_title", !pages ? "Sign in"
+                     : fits ? "Acknowledge"
+                            : "Open the incident"},
+       {"priority", !pages    ? "0"
+                    : repeats ? "2"
+                              : "1"},
        {"retry", repeats ? "60" : ""},
        {"expire", repeats ? std::to_string(std::chrono::seconds(kPushoverRepeatsFor).count()) : ""},
        {"tags", repeats ? notification.subjects.front().page : ""},

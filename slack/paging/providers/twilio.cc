@@ -24,6 +24,7 @@ bool takes_callbacks(const PagingSettings& settings, const Notification& notific
 
 std::string text_body(const Notification& notification, bool callbacks) {
   std::string body = "Muster: " + cut_to_bytes(notification.title, kTextTitleBytesMax);
+  if (notification.is_only_sign_in()) return body + '\n' + notification.link(kSignInPath);
   if (callbacks) body += "\nReply ACK " + notification.code + " to acknowledge.";
   const std::string link = notification.link();
   return link.size() > kTextLinkCharsMax ? body : body + '\n' + link;
@@ -64,7 +65,7 @@ std::string with_port_toggled(std::string url) {
 HttpCall twilio_call(const PagingSettings& settings, const Notification& notification) {
   const PagingSettings::Provider& twilio = settings.twilio;
   const bool text = notification.contact.channel == Channel::kSms;
-  const bool callbacks = takes_callbacks(settings, notification);
+  const bool callbacks = takes_callbacks(settings, notification) && !notification.is_only_sign_in();
   const std::string report =
       notification.link(kDeliveryReportPath) + '&' + form_encode("route", notification.route);
   HttpCall call = form_call(

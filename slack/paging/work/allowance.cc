@@ -11,22 +11,26 @@ namespace {
 
 constexpr std::chrono::minutes kCapWindow{15};
 constexpr std::chrono::milliseconds kCapTolerance{100};  // Between the wall and monotonic clocks.
+constexpr std::size_t kSignInLinksMax = 3;
 constexpr std::size_t kCalmMessagesPerMinute = 5;
 constexpr std::chrono::seconds kStormPause{5};  // As ntfy's default limit.
 
 // The path in the person's document, below which each message has a leaf with its time.
 std::string recent_messages_path(Channel channel, Cap kind) {
+  if (kind == Cap::kSignIns) return "links/" + name_of(channel);
   return (kind == Cap::kTests ? "tested/" : "recent/") + name_of(channel);
 }
 
-bool has_cap(Channel channel) { return channel == Channel::kSms || channel == Channel::kVoice; }
+bool has_cap(Channel channel, Cap kind) {
+  return kind == Cap::kSignIns || channel == Channel::kSms || channel == Channel::kVoice;
+}
 
 }  // namespace
 
 std::optional<std::chrono::milliseconds> wait_for_cap(FeatureContext& context,
                                                       const Recipient& recipient, Cap kind) {
   const Channel channel = recipient.contact.channel;
-  if (!has_cap(channel)) return std::nullopt;
+  if (!has_cap(channel, kind)) return std::nullopt;
   const auto document = context.copy_of(person_key(recipient.user));
   if (!document) return std::nullopt;
   std::vector<crdt::WallTime> times;
@@ -35,7 +39,9 @@ std::optional<std::chrono::milliseconds> wait_for_cap(FeatureContext& context,
                          times.push_back(unpack<crdt::WallTime>(leaves.front().value));
                        });
   const PagingSettings& settings = context.settings().paging;
-  const std::size_t cap = channel == Channel::kSms ? settings.texts_max : settings.calls_max;
+  const std::size_t cap = kind == Cap::kSignIns      ? kSignInLinksMax
+                          : channel == Channel::kSms ? settings.texts_max
+                                                     : settings.calls_max;
   if (times.size() < cap) return std::nullopt;
   std::ranges::sort(times, std::greater());
   const auto wait = std::chrono::ceil<std::chrono::milliseconds>(times[cap - 1] + kCapWindow -
@@ -45,7 +51,7 @@ std::optional<std::chrono::milliseconds> wait_for_cap(FeatureContext& context,
 }
 
 void count_toward_cap(FeatureContext& context, const Recipient& recipient, Cap kind) {
-  if (!has_cap(recipient.contact.channel)) return;
+  if (!has_cap(recipient.contact.channel, kind)) return;
   const std::string parent = recent_messages_path(recipient.contact.channel, kind);
   const std::string name = to_string(context.unique_id());
   const crdt::WallTime now = context.cluster_time();

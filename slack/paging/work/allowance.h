@@ -10,11 +10,11 @@
 
 namespace slack::paging {
 
-// Test pages must not use up the messages that real ones need.
-enum class Cap { kPages, kTests };
+// Test pages and sign-in links must not use up the messages that real pages need.
+enum class Cap { kPages, kTests, kSignIns };
 
 // Texts and calls cost money, so their caps hold across peers. Returns how long the next one must
-// wait, or nothing if it may be sent now. Other channels have no cap.
+// wait, or nothing if it may be sent now. Other channels have a cap only for sign-in links.
 [[nodiscard]] std::optional<std::chrono::milliseconds> wait_for_cap(FeatureContext& context,
                                                                     const Recipient& recipient,
                                                                     Cap kind = Cap::kPages);

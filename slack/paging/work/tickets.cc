@@ -32,11 +32,6 @@ std::string ticket_signature(const std::string& key, std::string_view content) {
   return hmac_sha256(key, content).substr(0, kTicketSignatureBytes);
 }
 
-std::uint64_t ticket_hour(const FeatureContext& context) {
-  return static_cast<std::uint64_t>(
-      std::chrono::floor<std::chrono::hours>(context.cluster_time().time_since_epoch()).count());
-}
-
 }  // namespace
 
 void ensure_ticket_key(FeatureContext& context) {
@@ -51,7 +46,8 @@ std::string issue_token(FeatureContext& context, const Ticket& ticket) {
   const std::vector<std::string> keys = ticket_keys(context);
   if (keys.empty()) return "";
   crdt::ByteWriter out;
-  out.varint(ticket_hour(context)).short_run(ticket.user);
+  out.varint(static_cast<std::uint64_t>(unix_seconds(context.cluster_time())));
+  out.varint(ticket.sign_in_minutes).short_run(ticket.user);
   for (const PageRef& ref : ticket.pages) out.short_run(ref.incident.name()).short_run(ref.page);
   const std::string content = out.take();
   return to_base64url(ticket_signature(keys.front(), content) + content);
@@ -67,9 +63,12 @@ std::optional<Ticket> redeem_token(FeatureContext& context, std::string_view tok
   });
   if (!authentic) return std::nullopt;
   crdt::ByteReader in(content);
-  const auto lifetime = static_cast<std::uint64_t>(std::chrono::hours(kTicketLifetime).count());
-  if (in.varint() + lifetime < ticket_hour(context)) return std::nullopt;
-  Ticket ticket{std::string(in.short_run()), {}};
+  Ticket ticket{
+      .issued = crdt::WallTime(std::chrono::seconds(static_cast<std::uint32_t>(in.varint()))),
+      .id = bytes};
+  if (ticket.issued + kTicketLifetime < context.cluster_time()) return std::nullopt;
+  ticket.sign_in_minutes = static_cast<std::uint32_t>(in.varint());
+  ticket.user = in.short_run();
   while (in.left() > 0) {
     const auto incident = ChannelId::from_name(in.short_run());
     if (!incident) return std::nullopt;

@@ -1,4 +1,4 @@
-// The tokens in links and buttons that acknowledge pages.
+// The tokens in links and buttons that acknowledge pages and sign people in.
 //
 // A token states whom it was sent to and which pages it answers, and is signed with a replicated
 // key. It therefore works on a peer that has not heard of the page. The key does not derive from
@@ -15,10 +15,15 @@
 namespace slack::paging {
 
 inline constexpr std::chrono::days kTicketLifetime{7};
+inline constexpr std::uint32_t kPageSignInMinutes = 60;
+inline constexpr std::uint32_t kRequestedSignInMinutes = 15;
 
 struct Ticket {
-  std::string user;
-  std::vector<PageRef> pages;  // None for a test page.
+  std::string user{};
+  std::vector<PageRef> pages{};       // None for a test page or a requested sign-in.
+  std::uint32_t sign_in_minutes = 0;  // For this long, it signs its user in once.
+  crdt::WallTime issued{};            // Set by redeem_token().
+  std::string id{};                   // Set by redeem_token(). It cannot be guessed.
 };
 
 // Stores a key if this peer has none. Call it before pages are likely, so that all peers have the

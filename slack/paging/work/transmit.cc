@@ -43,7 +43,8 @@ PageWording wording_of(const std::vector<FoundPage>& pages) {
 Notification notification_of(FeatureContext& context, const std::string& id,
                              const Recipient& recipient, const std::vector<FoundPage>& pages) {
   Notification notification{id, recipient.user, recipient.contact, recipient.route()};
-  Ticket ticket{recipient.user, {}};
+  notification.signs_in = !pages.empty() && is_personal(recipient.contact);
+  Ticket ticket{recipient.user, {}, notification.signs_in ? kPageSignInMinutes : 0};
   for (const FoundPage& one : pages) {
     ticket.pages.push_back({one.incident, one.page ? one.page->id : ""});
     notification.subjects.push_back({one.incident.name(), ticket.pages.back().page});
@@ -83,6 +84,15 @@ MessageText slack_text_of(const Notification& notification, const std::vector<Fo
   return {message.fallback, json_text(blocks)};
 }
 
+void send_to_provider(FeatureContext& context, Notification notification, OnSendResult on_result) {
+  HttpCall call =
+      notification_call(context.settings().paging, notification, context.cluster_time());
+  context.request(std::move(call), [notification = std::move(notification),
+                                    on_result = std::move(on_result)](const HttpResult& result) {
+    on_result(read_send_result(notification, result));
+  });
+}
+
 }  // namespace
 
 bool can_send(const FeatureContext& context, Channel channel) {
@@ -103,12 +113,20 @@ void transmit(FeatureContext& context, const std::string& id, const Recipient& r
           on_result(read_slack_result(outcome));
         });
   }
-  HttpCall call =
-      notification_call(context.settings().paging, notification, context.cluster_time());
-  context.request(std::move(call), [notification = std::move(notification),
-                                    on_result = std::move(on_result)](const HttpResult& result) {
-    on_result(read_send_result(notification, result));
-  });
+  send_to_provider(context, std::move(notification), std::move(on_result));
+}
+
+void send_sign_in_link(FeatureContext& context, const Recipient& recipient,
+                       OnSendResult on_result) {
+  Notification notification{to_string(context.unique_id()), recipient.user, recipient.contact,
+                            recipient.route()};
+  notification.title = "Your link to sign in to Muster";
+  notification.text = "It works once, within " + count_of(kRequestedSignInMinutes, "minute") +
+                      ". If you did not ask for it, ignore this message.";
+  notification.base_url = public_base_url(context.settings());
+  notification.token = issue_token(context, {recipient.user, {}, kRequestedSignInMinutes});
+  notification.signs_in = true;
+  send_to_provider(context, std::move(notification), std::move(on_result));
 }
 
 CallTarget direct_message_target(FeatureContext& context, const std::string& user,

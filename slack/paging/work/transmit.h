@@ -22,6 +22,9 @@ using OnSendResult = std::function<void(const SendResult&)>;
 void transmit(FeatureContext& context, const std::string& id, const Recipient& recipient,
               const std::vector<FoundPage>& pages, OnSendResult on_result);
 
+// REQUIRES can_send(), and a contact that is_personal().
+void send_sign_in_link(FeatureContext& context, const Recipient& recipient, OnSendResult on_result);
+
 // The call that sends the user a DM, preferably in the workspace of the incident's channel.
 [[nodiscard]] CallTarget direct_message_target(FeatureContext& context, const std::string& user,
                                                const std::optional<ChannelId>& channel = {});

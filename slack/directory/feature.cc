@@ -1,0 +1,94 @@
+#include "slack/directory/feature.h"
+
+#include <algorithm>
+
+#include "crdt/base/deadline.h"
+#include "slack/directory/member_list.h"
+#include "slack/feature/sign_in.h"
+#include "slack/users/lookup.h"
+#include "slack/work/queue.h"
+
+namespace slack::directory {
+namespace {
+
+constexpr std::string_view kOnCallPeoplePrefix = "config/incident/people/";
+constexpr std::string_view kUserSignInPrefix = "signin/user-";
+constexpr std::chrono::seconds kSignInCheckRetry{30};
+
+class DirectoryFeature final : public Feature {
+ public:
+  [[nodiscard]] Manifest manifest() const override {
+    return {.name = "directory",
+            .key_prefixes = {kSignInKeyPrefix, kOnCallPeoplePrefix},
+            .initial_rows = 10'000,  // As for boards.
+            .bot_scopes = {"users:read"},
+            .needs_bot_token = true};
+  }
+
+  void start(FeatureContext& context) override {
+    context_ = &context;
+    workspaces_.emplace(context);
+    members_.emplace(context);
+    signed_in_.emplace(context, work::QueuePolicy{});
+  }
+
+  bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
+    members_->hurry();
+    if (!key.starts_with(kUserSignInPrefix)) return true;
+    const std::string user(key.substr(kUserSignInPrefix.size()));
+    signed_in_->set_row(user, row);
+    signed_in_->wait_until(user, context.now().steady + work::kOwnerWait);
+    return true;
+  }
+
+  [[nodiscard]] std::optional<std::uint64_t> oldest_pending_row() const override {
+    return signed_in_->oldest_row();
+  }
+
+  std::optional<crdt::Instant> tick(FeatureContext& context) override {
+    if (!context.settings().oidc.issuer.empty()) members_->hurry();
+    auto deadline = signed_in_->run([this](const std::string& user) { check(user); });
+    keep_earliest(deadline, members_->tick());
+    return deadline;
+  }
+
+ private:
+  // Asks Slack about a user whose session has begun or been renewed, because the event about a
+  // deactivation can be lost.
+  void check(const std::string& user) {
+    const std::string key = std::string(kUserSignInPrefix) + user;
+    const auto document = context_->copy_of(key);
+    if (!document || !context_->owner_rank(kDirectoryOwnerKey).working) return retry(user);
+    const std::vector<SignIn> sessions = list_sessions(*document, context_->slack_time());
+    if (sessions.empty() || !context_->owns(kDirectoryOwnerKey)) return;
+    // Such a session began while Slack had said nothing about its user.
+    const bool unconfirmed = std::ranges::any_of(
+        sessions, [](const SignIn& one) { return one.caller.team.empty() && !one.caller.guest; });
+    const auto look_up = [this, user, key, unconfirmed](const std::string& installation) {
+      if (installation.empty()) return retry(user);
+      users::lookup(*context_, {installation, user}, [=, this](const users::Answer& answer) {
+        if (answer.outcome.transient()) return retry(user);
+        if (unconfirmed && answer.membership && !answer.person.is_at_home())
+          context_->update(key, context_->slack_time(), revoke_sign_ins);
+      });
+    };
+    const Caller& caller = sessions.back().caller;
+    if (caller.team.empty()) return workspaces_->find_default(look_up);
+    look_up(workspaces_->installation_of({caller.team, caller.enterprise}));
+  }
+
+  void retry(const std::string& user) {
+    signed_in_->wait_until(user, context_->now().steady + kSignInCheckRetry);
+  }
+
+  FeatureContext* context_ = nullptr;
+  std::optional<Workspaces> workspaces_;
+  std::optional<MemberList> members_;
+  std::optional<work::Queue<std::string>> signed_in_;  // Users.
+};
+
+}  // namespace
+
+std::unique_ptr<Feature> make_feature() { return std::make_unique<DirectoryFeature>(); }
+
+}  // namespace slack::directory

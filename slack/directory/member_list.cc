@@ -1,0 +1,108 @@
+#include "slack/directory/member_list.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <utility>
+
+#include "slack/feature/packed.h"
+#include "slack/feature/token_store.h"
+#include "slack/json/json_reader.h"
+#include "slack/users/lookup.h"
+
+namespace slack::directory {
+namespace {
+
+constexpr const char* kMemberListsKey = "directory/lists";  // When each workspace's was read.
+constexpr std::chrono::hours kMemberListEvery{24};
+constexpr std::chrono::hours kMemberListCheckEvery{1};
+constexpr std::chrono::seconds kMemberListRetry{30};
+constexpr std::chrono::seconds kMemberListOwnerPoll{2};
+constexpr int kMembersPerPage = 200;  // As Slack recommends.
+
+}  // namespace
+
+void MemberList::hurry() {
+  if (!std::exchange(hurried_, true)) next_round_ = context_.now().steady;
+}
+
+std::optional<crdt::Instant> MemberList::tick() {
+  const crdt::Instant now = context_.now().steady;
+  if (calling_) return std::nullopt;
+  if (now < next_round_) return next_round_;
+  if (!context_.owns(kDirectoryOwnerKey)) {
+    const bool settled = context_.owner_rank(kDirectoryOwnerKey).working;
+    return next_round_ = now + (settled ? kMemberListRetry : kMemberListOwnerPoll);
+  }
+  unread_.empty() ? start_round() : read_page();
+  return calling_ ? std::nullopt : std::optional(next_round_);
+}
+
+void MemberList::start_round() {
+  calling_ = true;
+  workspaces_.find_default([this](const std::string& only) {
+    calling_ = false;
+    std::set<std::string> all(context_.settings().workspaces);
+    all.insert(only);
+    for (const std::string& key : context_.document_keys(kTokenKeyPrefix, {}, SIZE_MAX)) {
+      const auto account = Account::from_key(kTokenKeyPrefix, key);
+      if (account && *account == account->bot()) all.insert(account->installation);
+    }
+    const auto lists = context_.copy_of(kMemberListsKey);
+    for (const std::string& workspace : all) {
+      const crdt::Leaf* last = lists && !workspace.empty() ? lists->winner(workspace) : nullptr;
+      const bool fresh = last != nullptr &&
+                         std::chrono::abs(context_.slack_time() -
+                                          unpack<crdt::WallTime>(last->value)) < kMemberListEvery;
+      // An organization has no list of its own.
+      if (workspace.starts_with('T') && !fresh) unread_.push_back(workspace);
+    }
+    if (!unread_.empty()) return;
+    const bool unanswered =
+        all.size() == 1 && only.empty() && context_.settings().workspaces.empty();
+    next_round_ =
+        context_.now().steady + (unanswered ? std::chrono::minutes(1) : kMemberListCheckEvery);
+  });
+}
+
+void MemberList::read_page() {
+  const CallTarget target{unread_.back(), kListUsers};
+  nlohmann::json arguments{{"limit", kMembersPerPage}};
+  if (!cursor_.empty()) arguments["cursor"] = cursor_;
+  calling_ = context_.call(target, json_text(arguments), [this](const ApiOutcome& outcome) {
+    calling_ = false;
+    take_page(outcome);
+  });
+  if (!calling_)
+    next_round_ =
+        std::max(context_.next_call_at(target), context_.now().steady + kMemberListOwnerPoll);
+}
+
+void MemberList::take_page(const ApiOutcome& outcome) {
+  const std::string workspace = unread_.back();
+  if (outcome.transient()) {
+    next_round_ = context_.now().steady + kMemberListRetry;
+    return;
+  }
+  const nlohmann::json page = outcome.json();
+  for (const nlohmann::json& user : child(page, "members")) {
+    const std::string id = string_at(user, "id");
+    if (true_at(user, "is_bot") || id == "USLACKBOT") continue;
+    const bool has_room = !true_at(user, "deleted") && ++members_ <= kMembersMax;
+    if (has_room || users::find_person(context_, id, workspace))
+      users::record_user(context_, workspace, user);
+  }
+  cursor_ = string_at(child(page, "response_metadata"), "next_cursor");
+  if (!cursor_.empty()) return;
+  members_ = 0;
+  unread_.pop_back();
+  if (unread_.empty()) next_round_ = context_.now().steady + kMemberListCheckEvery;
+  if (outcome.verdict != ApiVerdict::kDone) {
+    return context_.warn("Slack refused to list the members of " + workspace + ": " +
+                         outcome.error);
+  }
+  context_.update(kMemberListsKey, context_.slack_time(),
+                  [&](crdt::Edit& edit) { edit.write(workspace, pack(context_.slack_time())); });
+}
+
+}  // namespace slack::directory

@@ -1,0 +1,19 @@
+// Writes the sections of an incident's postmortem without losing anyone's text.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "slack/incident/change/draft.h"
+#include "slack/incident/grammar/command.h"
+
+namespace slack::incident {
+
+// Also joins the section's versions, if it has several.
+void add_to_postmortem(Draft& draft, const AddToPostmortem& add);
+
+// Replaces the versions that the author has `seen`. The others stay beside the new one.
+void write_section(Draft& draft, std::string_view section, const std::string& markup,
+                   const FieldVersion& seen);
+
+}  // namespace slack::incident

@@ -1,0 +1,30 @@
+// The settings of the reminders that follow an incident. See docs/reference/configuration.md.
+//
+// They have a key of their own, because release 0.2.0 ignores all of incident/settings if that has
+// a member that it does not know.
+#pragma once
+
+#include <chrono>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crdt/base/result.h"
+
+namespace slack::incident {
+
+inline constexpr std::string_view kReviewsKey = "incident/reviews";
+// A postmortem that has been overdue for longer gets no reminder, for example after an upgrade.
+inline constexpr std::chrono::days kPostmortemRemindedWithin{7};
+inline constexpr std::chrono::days kPostmortemDelayMax{21};
+
+struct ReviewSettings {
+  std::chrono::days postmortem_after{2};  // From the resolution. Zero turns the reminder off.
+  std::vector<std::string> postmortem_severities{};  // Names or labels. Empty selects all.
+  bool weekly_follow_ups = true;
+};
+
+// An error starts with the JSON path of the invalid value.
+[[nodiscard]] crdt::Result<ReviewSettings> parse_review_settings(std::string_view json);
+
+}  // namespace slack::incident

@@ -1,0 +1,49 @@
+#include "slack/oncall/admission.h"
+
+#include <tuple>
+
+#include "slack/oncall/roster.h"
+#include "slack/text/form.h"
+#include "slack/users/people.h"
+
+namespace slack::oncall {
+
+crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user) {
+  using users::Standing;
+  const auto stored = context.copy_of(std::string(users::kPersonKeyPrefix) + user);
+  Roster roster(context);
+  const bool deactivated = roster.is_deactivated(user);
+  if (!stored || roster.incomplete())
+    return crdt::Error("this peer is repairing its data; try again");
+  users::Person best;
+  for (const auto& [path, entry] : users::read_person_entries(*stored)) {
+    const auto weight = [](const users::Person& one) {
+      return std::tuple(one.standing != Standing::kUnknown,
+                        one.is_at_home() && !one.installation.empty(), one.asked);
+    };
+    if (weight(entry) > weight(best)) best = entry;
+  }
+  if (deactivated || best.standing == Standing::kDeactivated)
+    return crdt::Error("this account is deactivated");
+  const bool member = best.standing == Standing::kUnknown
+                          ? roster.lists(user)
+                          : best.standing == Standing::kMember && best.is_at_home();
+  return Caller{
+      Role::kResponder, best.name.empty() ? user : best.name, user, best.team, best.enterprise,
+      !member};
+}
+
+crdt::Result<std::string> create_sign_in_link(FeatureContext& context, const Caller& caller,
+                                              std::string_view next) {
+  const Credential link{subject_of(caller), context.draw_secret()};
+  const crdt::WallTime now = context.slack_time();
+  const bool stored = context.update(link.key(), now, [&](crdt::Edit& edit) {
+    add_sign_in(edit, SignInKind::kLink, link.secret, {caller, now, now + kLinkLifetime});
+  });
+  if (!stored) return crdt::Error("this peer could not store the sign-in; try again");
+  return {boost::system::in_place_value, context.settings().console_url + "/ui/#/link/" +
+                                             link.text() +
+                                             (next.empty() ? "" : '?' + form_encode("next", next))};
+}
+
+}  // namespace slack::oncall

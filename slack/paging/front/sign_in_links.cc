@@ -1,0 +1,154 @@
+#include "slack/paging/front/sign_in_links.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "slack/feature/web_page.h"
+#include "slack/json/json_reader.h"
+#include "slack/oncall/admission.h"
+#include "slack/oncall/roster.h"
+#include "slack/paging/work/allowance.h"
+#include "slack/paging/work/tickets.h"
+#include "slack/paging/work/transmit.h"
+#include "slack/text/ascii.h"
+#include "slack/text/typed_text.h"
+
+namespace slack::paging {
+namespace {
+
+constexpr std::size_t kRequestedAddressBytesMax = 320;
+// Sending in the request's own batch would delay its response.
+constexpr std::chrono::milliseconds kLinkRequestDelay{250};
+
+// Ignores case, and how a phone number is written.
+std::string comparable_address(std::string_view typed) {
+  std::string address = to_lower(without_padding(typed));
+  if (address.find_first_not_of("0123456789+-./() ") != std::string::npos) return address;
+  std::erase_if(address, [](char c) { return !is_digit(c); });
+  return address.starts_with("00") ? address.substr(2) : address;
+}
+
+// A number that takes calls is sent a text.
+std::vector<Contact> personal_contacts(Roster& roster, const std::string& user) {
+  std::vector<Contact> contacts = roster.contacts(user);
+  for (Contact& contact : contacts) {
+    if (contact.channel == Channel::kVoice) contact.channel = Channel::kSms;
+  }
+  std::erase_if(contacts, [](const Contact& contact) { return !is_personal(contact); });
+  return contacts;
+}
+
+// Returns whether the ticket can still sign its user in, and marks it as used.
+crdt::Result<bool> spend_ticket(FeatureContext& context, const Ticket& ticket,
+                                const Caller& caller) {
+  const crdt::WallTime now = context.cluster_time();
+  const crdt::WallTime expires = ticket.issued + std::chrono::minutes(ticket.sign_in_minutes);
+  if (ticket.sign_in_minutes == 0 || now >= expires) return false;
+  bool unused = false;
+  const bool stored =
+      context.update(Credential{subject_of(caller), {}}.key(), now, [&](crdt::Edit& edit) {
+        unused = !is_revoked(edit.document(), ticket.issued) &&
+                 !find_sign_in(edit.document(), SignInKind::kSpent, ticket.id, now);
+        // The mark outlasts the ticket, because peers' clocks differ.
+        if (unused)
+          add_sign_in(edit, SignInKind::kSpent, ticket.id,
+                      {caller, ticket.issued, expires + std::chrono::days(1)});
+      });
+  if (!stored) return crdt::Error("this peer could not store the sign-in; try again");
+  return unused;
+}
+
+}  // namespace
+
+RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& request) {
+  const auto ticket = redeem_token(context, request.query.at("t"));
+  const std::string expired = context.settings().console_url + "/ui/#/link/";
+  if (!ticket) return redirect_to(expired);
+  if (request.route.method == "GET") {
+    return web_page(200, "Sign in to Muster", "This link is personal, and works once.",
+                    {{"Sign in"}});
+  }
+  const std::string next =
+      ticket->pages.empty() ? "" : "/incidents/" + ticket->pages.front().incident.name();
+  if (ticket->sign_in_minutes == 0)
+    return redirect_to(context.settings().console_url + "/ui/#" + next);
+  const auto refuse = [](const crdt::Error& error, int status) {
+    return web_page(status, "You are not signed in", "The reason: " + error.message + '.');
+  };
+  const auto caller = admit_user(context, ticket->user);
+  if (!caller) return refuse(caller.error(), 403);
+  const auto unused = spend_ticket(context, *ticket, *caller);
+  if (!unused) return refuse(unused.error(), 503);
+  if (!*unused) return redirect_to(expired + (next.empty() ? "" : '?' + form_encode("next", next)));
+  const auto link = create_sign_in_link(context, *caller, next);
+  return link ? redirect_to(*link) : refuse(link.error(), 503);
+}
+
+RouteResponse LinkRequests::serve(const RouteRequest& request) {
+  const std::string address =
+      comparable_address(string_at(parse_json(request.body).value_or(nullptr), "address"));
+  if (address.empty() || address.size() > kRequestedAddressBytesMax) {
+    return error_response(
+        400, R"(the body needs an "address", such as an e-mail address or a phone number)");
+  }
+  if (waiting_.size() == kWaitingMax)
+    return error_response(429, "too many links are being requested; try again");
+  if (waiting_.empty()) send_at_ = context_.now().steady + kLinkRequestDelay;
+  waiting_.insert(address);
+  return json_response({{"minutes", kRequestedSignInMinutes}}, 202);
+}
+
+void LinkRequests::changed(std::string_view user) {
+  if (addresses_) changed_users_.emplace(user);
+}
+
+std::optional<crdt::Instant> LinkRequests::tick() {
+  if (waiting_.empty()) return std::nullopt;
+  if (context_.now().steady < send_at_) return send_at_;
+  update_addresses();
+  for (const std::string& address : std::exchange(waiting_, {})) {
+    for (auto known = addresses_->lower_bound({address, ""});
+         known != addresses_->end() && known->first == address; ++known) {
+      send_link(known->second, address);
+    }
+  }
+  return std::nullopt;
+}
+
+void LinkRequests::update_addresses() {
+  Roster roster(context_);
+  if (!addresses_) {
+    addresses_.emplace();
+    for (std::string& user : roster.names(kPeopleKeys)) changed_users_.insert(std::move(user));
+    for (const std::string& key : context_.document_keys(kPersonDocuments, {}, SIZE_MAX)) {
+      changed_users_.insert(key.substr(kPersonDocuments.size()));
+    }
+  }
+  const std::set<std::string> users = std::exchange(changed_users_, {});
+  if (users.empty()) return;
+  std::erase_if(*addresses_, [&](const auto& entry) { return users.contains(entry.second); });
+  for (const std::string& user : users) {
+    for (const Contact& contact : personal_contacts(roster, user)) {
+      addresses_->emplace(comparable_address(contact.address), user);
+    }
+  }
+}
+
+void LinkRequests::send_link(const std::string& user, const std::string& address) {
+  Roster roster(context_);
+  const std::vector<Contact> contacts = personal_contacts(roster, user);
+  const auto contact = std::ranges::find_if(contacts, [&](const Contact& one) {
+    return comparable_address(one.address) == address && can_send(context_, one.channel);
+  });
+  if (contact == contacts.end() || !admit_user(context_, user)) return;
+  const Recipient recipient{user, *contact};
+  if (wait_for_cap(context_, recipient, Cap::kSignIns)) return;
+  count_toward_cap(context_, recipient, Cap::kSignIns);
+  send_sign_in_link(context_, recipient, [this, user](const SendResult& result) {
+    if (!result.error.empty())
+      context_.warn("could not send " + user + " a sign-in link: " + result.error);
+  });
+}
+
+}  // namespace slack::paging

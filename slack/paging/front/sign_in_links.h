@@ -1,0 +1,47 @@
+// Signs people in through their paging contacts, which works while Slack is down.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "slack/feature/route.h"
+#include "slack/paging/work/page_store.h"
+
+namespace slack::paging {
+
+inline constexpr std::string_view kSignInRequestPath = "/api/v1/sign-in/link";
+
+// GET shows a button, and only POST signs in, because mail scanners open links. A link that has
+// been used or has expired leads to the console without signing in.
+[[nodiscard]] RouteResponse serve_sign_in_link(FeatureContext& context,
+                                               const RouteRequest& request);
+
+// Sends a link to the contact that has an address.
+class LinkRequests {
+ public:
+  static constexpr std::size_t kWaitingMax = 256;
+
+  explicit LinkRequests(FeatureContext& context) : context_(context) {}
+
+  // The response is the same, and takes the same work, whether or not the address is known.
+  [[nodiscard]] RouteResponse serve(const RouteRequest& request);
+  // For a change that can affect the user's contacts.
+  void changed(std::string_view user);
+  [[nodiscard]] std::optional<crdt::Instant> tick();
+
+ private:
+  void update_addresses();
+  void send_link(const std::string& user, const std::string& address);
+
+  FeatureContext& context_;
+  std::set<std::string> waiting_;  // Addresses, as comparable_address() returns them.
+  crdt::Instant send_at_;
+  // Addresses and the users who have them. They are read when the first request arrives.
+  std::optional<std::set<std::pair<std::string, std::string>>> addresses_;
+  std::set<std::string> changed_users_;
+};
+
+}  // namespace slack::paging
