@@ -3,8 +3,8 @@ info:
   title: Muster API
   version: '1'
   description: >-
-    Every peer serves this API on its admin listener. All text is plain text. Responses may gain
-    members. `x-roles` lists the roles that may use an operation.
+    Every peer serves this API on its admin listener. Text is plain, except in a postmortem's
+    sections. Responses may gain members. `x-roles` lists the roles that may use an operation.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /api/v1
@@ -23,9 +23,14 @@ paths:
       parameters:
         - name: q
           in: query
-          description: Words that must all occur in the title, id, channel or latest update.
+          description: >-
+            Words that must all occur in the title, id, channel name, postmortem, tasks, updates,
+            notes, pinned messages or alerts.
           schema: {type: string}
-        - {name: state, in: query, schema: {enum: [open, resolved, undeclared, all], default: all}}
+        - name: state
+          in: query
+          description: '`declared` means open or resolved.'
+          schema: {enum: [open, resolved, declared, undeclared, all], default: all}
         - {name: severity, in: query, schema: {type: string}}
         - {name: phase, in: query, schema: {$ref: '#/components/schemas/Phase'}}
         - {name: lead, in: query, schema: {$ref: '#/components/schemas/PersonId'}}
@@ -38,11 +43,28 @@ paths:
           in: query
           description: Started before this time or date.
           schema: {type: string}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
-        - name: after
+        - name: mark
           in: query
-          description: The `next` of the previous page.
+          description: Only incidents without a mark, or all but drills.
+          schema: {enum: [none, not_drill]}
+        - name: alert
+          in: query
+          description: An alert with this name fired, as `/insights` gives it.
           schema: {type: string}
+        - name: paged
+          in: query
+          description: This person was paged.
+          schema: {$ref: '#/components/schemas/PersonId'}
+        - name: at_night
+          in: query
+          description: If true, someone was paged at night. With `paged`, that person was.
+          schema: {type: boolean}
+        - name: acknowledged
+          in: query
+          description: Whether a page was acknowledged.
+          schema: {type: boolean}
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/After'
       responses:
         '200':
           description: One page.
@@ -266,16 +288,74 @@ paths:
       - $ref: '#/components/parameters/Key'
     get:
       operationId: getPostmortem
-      summary: Export the postmortem
+      summary: Read or export the postmortem
       x-roles: [reader, responder, operator]
       parameters:
-        - {name: format, in: query, schema: {enum: [md, json], default: md}}
+        - {name: format, in: query, schema: {enum: [md, json, sections], default: md}}
       responses:
         '200':
-          description: The file that `/ir export` sends.
+          description: The file that `/ir export` sends, or the sections for an editor.
           content:
             text/markdown: {schema: {type: string}}
-            application/json: {schema: {type: object, required: [version, incident, tasks, events]}}
+            application/json:
+              schema:
+                oneOf:
+                  - type: object
+                    required: [version, incident, state, summary, impact, cause, lessons,
+                               key_events, tasks, events]
+                  - $ref: '#/components/schemas/Postmortem'
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    patch:
+      operationId: changePostmortem
+      summary: Write sections, choose key events or set the state
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/PostmortemChange'}}}
+      responses:
+        '200':
+          description: The sections after the request.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Postmortem'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /tasks:
+    get:
+      operationId: listOpenTasks
+      summary: List the open tasks of all incidents
+      description: The earliest due date comes first, and then the oldest task.
+      x-roles: [reader, responder, operator]
+      parameters:
+        - {name: assignee, in: query, schema: {$ref: '#/components/schemas/PersonId'}}
+        - name: follow_up
+          in: query
+          description: Whether the incident is resolved.
+          schema: {type: boolean}
+        - {name: overdue, in: query, schema: {type: boolean}}
+        - $ref: '#/components/parameters/Limit'
+        - $ref: '#/components/parameters/After'
+      responses:
+        '200':
+          description: One page.
+          content: {application/json: {schema: {$ref: '#/components/schemas/OpenTaskPage'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /insights:
+    get:
+      operationId: getInsights
+      summary: Show figures about the incidents that the caller may see
+      x-roles: [reader, responder, operator]
+      parameters:
+        - name: weeks
+          in: query
+          description: The length of the period, including the present week.
+          schema: {type: integer, minimum: 1, maximum: 104, default: 12}
+      responses:
+        '200':
+          description: The figures, which docs/guides/reports.md defines.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Insights'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /changes:
@@ -314,13 +394,13 @@ paths:
   /people:
     get:
       operationId: listPeople
-      summary: Find Slack users who have taken part in incidents
+      summary: Find Slack users by name or id
       x-roles: [reader, responder, operator]
       parameters:
         - {name: q, in: query, schema: {type: string}}
       responses:
         '200':
-          description: Up to 50 users.
+          description: Up to 50 users. A deactivated one is found only by the exact id.
           content: {application/json: {schema: {$ref: '#/components/schemas/People'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
@@ -534,13 +614,156 @@ paths:
         - {name: token, in: query, description: The name of the sender's token., schema: {type: string}}
       requestBody:
         required: true
-        content: {application/json: {schema: {$ref: '#/components/schemas/AlertGroup'}}}
+        content: {application/json: {schema: {$ref: '#/components/schemas/AlertTest'}}}
       responses:
         '200':
           description: What the delivery would lead to.
           content: {application/json: {schema: {$ref: '#/components/schemas/AlertPlan'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /configuration:
+    get:
+      operationId: getSection
+      summary: Read a section of the file that `muster apply` takes
+      x-roles: [operator]
+      parameters:
+        - name: section
+          in: query
+          required: true
+          schema: {enum: [settings, playbooks, reviews, alerts, models, people, schedules, policies]}
+      responses:
+        '200':
+          description: The stored section.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Section'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    post:
+      operationId: applySettings
+      summary: Apply a file, as `muster apply` does
+      x-roles: [operator]
+      parameters:
+        - name: if_version
+          in: query
+          description: The `version` of the file's one section. If it differs, the status is 409.
+          schema: {type: string}
+        - {name: dry_run, in: query, schema: {type: boolean}}
+        - name: prune
+          in: query
+          description: Deletes the named entries that a section of the file lacks.
+          schema: {type: boolean}
+        - {name: message, in: query, description: For the audit log., schema: {type: string}}
+        - {name: file, in: query, description: For the audit log., schema: {type: string}}
+        - {name: user, in: query, description: Added to the author's name., schema: {type: string}}
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
+      requestBody:
+        required: true
+        content:
+          application/json: {schema: {type: object}}
+          application/yaml: {schema: {type: object}}
+      responses:
+        '200':
+          description: What has changed, or would change.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Applied'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /tokens:
+    get:
+      operationId: listTokens
+      summary: List the granted tokens
+      x-roles: [operator]
+      responses:
+        '200':
+          description: Their names, including revoked ones.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Tokens'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    post:
+      operationId: grantToken
+      summary: Grant a new token
+      x-roles: [operator]
+      parameters:
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewToken'}}}
+      responses:
+        '200':
+          description: The token. It cannot be read again.
+          content: {application/json: {schema: {$ref: '#/components/schemas/GrantedToken'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /tokens/revoke:
+    post:
+      operationId: revokeToken
+      summary: Revoke a token permanently
+      x-roles: [operator]
+      parameters:
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/TokenName'}}}
+      responses:
+        '200':
+          description: It is revoked.
+          content: {application/json: {schema: {$ref: '#/components/schemas/RevokedToken'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /sign-in:
+    get:
+      operationId: listSignInMethods
+      summary: List the ways to sign in that this peer offers
+      security: []
+      responses:
+        '200':
+          description: The ways besides `/ir web` and tokens.
+          content: {application/json: {schema: {$ref: '#/components/schemas/SignInMethods'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /sign-in/link:
+    post:
+      operationId: requestSignInLink
+      summary: Send a sign-in link to a paging contact
+      security: []
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/LinkRequest'}}}
+      responses:
+        '202':
+          description: The same for known and unknown addresses.
+          content: {application/json: {schema: {$ref: '#/components/schemas/LinkRequested'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /oidc/start:
+    get:
+      operationId: startSingleSignOn
+      summary: Start single sign-on in a browser
+      security: []
+      responses:
+        '303':
+          description: Leads to the provider, and sets the cookie `muster_oidc`.
+          content: {text/plain: {}}
+        4XX: {$ref: '#/components/responses/WebPage'}
+        5XX: {$ref: '#/components/responses/WebPage'}
+  /oidc/callback:
+    get:
+      operationId: finishSingleSignOn
+      summary: Receive the browser back from the provider
+      security: []
+      parameters:
+        - {name: muster_oidc, in: cookie, required: true, schema: {type: string}}
+        - {name: state, in: query, required: true, schema: {type: string}}
+        - {name: code, in: query, schema: {type: string}}
+        - {name: iss, in: query, schema: {type: string}}
+        - {name: error, in: query, schema: {type: string}}
+      responses:
+        '303':
+          description: Leads to a one-time link of the console.
+          content: {text/plain: {}}
+        4XX: {$ref: '#/components/responses/WebPage'}
+        5XX: {$ref: '#/components/responses/WebPage'}
   /session:
     post:
       operationId: signIn
@@ -560,6 +783,7 @@ paths:
     get:
       operationId: getSession
       summary: Show the caller and the peer's state
+      description: It also renews the session.
       x-roles: [reader, responder, operator]
       responses:
         '200':
@@ -591,6 +815,19 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/SignIns'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+    post:
+      operationId: createSignInLink
+      summary: Create a one-time link that signs a Slack user in
+      x-roles: [operator]
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewSignInLink'}}}
+      responses:
+        '201':
+          description: The link.
+          content: {application/json: {schema: {$ref: '#/components/schemas/SignInLink'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /sign-ins/{subject}:
     delete:
       operationId: revokeSignIns
@@ -598,11 +835,8 @@ paths:
       x-roles: [operator]
       parameters:
         - {name: subject, in: path, required: true, schema: {type: string}, example: user-U012AB3CD}
-        - name: wait
-          in: query
-          description: Either `local`, `all` or a number of peers.
-          schema: {type: string}
-        - {name: timeout, in: query, schema: {type: string}}
+        - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Timeout'
       responses:
         '200':
           description: They have ended.
@@ -722,6 +956,14 @@ components:
       required: true
       description: '`me`, or a Slack user id. Only operators may name someone else.'
       schema: {type: string}
+    Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+    After: {name: after, in: query, description: The `next` of the previous page., schema: {type: string}}
+    Wait:
+      name: wait
+      in: query
+      description: Either `local`, `all` or a number of peers.
+      schema: {type: string}
+    Timeout: {name: timeout, in: query, schema: {type: string}}
     IdempotencyKey:
       name: Idempotency-Key
       in: header
@@ -731,6 +973,9 @@ components:
     Error:
       description: Nothing was changed.
       content: {application/json: {schema: {$ref: '#/components/schemas/Error'}}}
+    WebPage:
+      description: A page that gives the reason.
+      content: {text/html: {}}
     Result:
       description: The incident after the request.
       headers:
@@ -772,7 +1017,7 @@ components:
     IncidentSummary:
       type: object
       required: [id, title, state, phase, severity, lead, private, channel, started_at, resolved_at,
-                 updated_at, open_tasks, total_tasks, conflict_count]
+                 updated_at, open_tasks, total_tasks, conflict_count, paging, paging_since]
       properties:
         id:
           description: The workspace, a slash and the key. It never changes.
@@ -799,6 +1044,26 @@ components:
         open_tasks: {type: integer}
         total_tasks: {type: integer}
         conflict_count: {type: integer}
+        paging:
+          description: The people whose answer a page is waiting for.
+          type: array
+          items: {$ref: '#/components/schemas/Person'}
+        paging_since:
+          description: When the newest such page began.
+          type: [string, 'null']
+          format: date-time
+        matches:
+          description: Only in the result of a search.
+          type: array
+          maxItems: 3
+          items: {$ref: '#/components/schemas/Match'}
+    Match:
+      type: object
+      required: [in, label, text]
+      properties:
+        in: {enum: [name, title, postmortem, task, update, note, message, alert]}
+        label: {type: string, description: A task's number or a section's name. Otherwise empty.}
+        text: {type: string, description: The text around the first word that matches.}
     IncidentPage:
       type: object
       required: [incidents, next, partial, version]
@@ -813,7 +1078,7 @@ components:
       allOf: [{$ref: '#/components/schemas/IncidentSummary'}]
       type: object
       required: [version, at, declared_by, channel_error, latest_update, roles, participants,
-                 versions, tasks, conflicts]
+                 versions, tasks, conflicts, postmortem]
       properties:
         version: {type: string}
         at: {type: [string, 'null'], format: date-time}
@@ -829,6 +1094,15 @@ components:
         versions: {$ref: '#/components/schemas/IncidentVersions'}
         tasks: {type: array, items: {$ref: '#/components/schemas/Task'}}
         conflicts: {type: array, items: {$ref: '#/components/schemas/Conflict'}}
+        postmortem:
+          type: object
+          required: [state, conflicts]
+          properties:
+            state: {$ref: '#/components/schemas/PostmortemState'}
+            conflicts:
+              description: The sections that have several versions.
+              type: array
+              items: {enum: [summary, impact, cause, lessons]}
         pages:
           description: The oldest first. Empty with `at`.
           type: array
@@ -879,7 +1153,7 @@ components:
         status: {type: string}
     Task:
       type: object
-      required: [id, number, text, status, finished, removed, assignees, created_at, versions]
+      required: [id, number, text, status, finished, removed, assignees, created_at, due, versions]
       properties:
         id: {type: string}
         number: {type: string}
@@ -889,7 +1163,35 @@ components:
         removed: {type: boolean}
         assignees: {type: array, items: {$ref: '#/components/schemas/Person'}}
         created_at: {type: string, format: date-time}
+        due: {$ref: '#/components/schemas/DueDate'}
         versions: {$ref: '#/components/schemas/TaskVersions'}
+    DueDate:
+      description: The task is overdue once this day has ended in UTC. Null for none.
+      type: [string, 'null']
+      format: date
+    OpenTask:
+      type: object
+      required: [id, number, text, status, assignees, created_at, due, overdue, follow_up, incident]
+      properties:
+        id: {type: string}
+        number: {type: string}
+        text: {type: string, description: Cut after 300 characters.}
+        status: {type: string}
+        assignees: {type: array, items: {$ref: '#/components/schemas/Person'}}
+        created_at: {type: string, format: date-time}
+        due: {$ref: '#/components/schemas/DueDate'}
+        overdue: {type: boolean}
+        follow_up: {type: boolean}
+        incident: {$ref: '#/components/schemas/IncidentSummary'}
+    OpenTaskPage:
+      type: object
+      required: [tasks, total, next, partial, version]
+      properties:
+        tasks: {type: array, items: {$ref: '#/components/schemas/OpenTask'}}
+        total: {type: integer, description: Of all pages.}
+        next: {type: [string, 'null']}
+        partial: {type: boolean}
+        version: {type: string}
     TaskList:
       type: object
       required: [tasks]
@@ -920,8 +1222,10 @@ components:
         timeline: {type: array, items: {$ref: '#/components/schemas/TimelineEntry'}}
     TimelineEntry:
       type: object
-      required: [at, text, type, actor]
+      required: [id, key_event, at, text, type, actor]
       properties:
+        id: {type: string}
+        key_event: {type: boolean, description: Whether it is chosen for the postmortem.}
         at: {type: string, format: date-time}
         text: {type: string}
         type:
@@ -935,6 +1239,107 @@ components:
           properties:
             id: {type: string}
             text: {type: string}
+    PostmortemState: {enum: [draft, in_review, published]}
+    Postmortem:
+      type: object
+      required: [state, sections]
+      properties:
+        state: {$ref: '#/components/schemas/PostmortemState'}
+        sections:
+          type: object
+          required: [summary, impact, cause, lessons]
+          additionalProperties: {$ref: '#/components/schemas/PostmortemSection'}
+    PostmortemSection:
+      type: object
+      required: [text, version, texts]
+      properties:
+        text: {type: string, description: 'The Markdown of all `texts`, joined.'}
+        version: {type: string}
+        texts:
+          description: The oldest first. There are several after concurrent edits.
+          type: array
+          items:
+            type: object
+            required: [text, html, by, at]
+            properties:
+              text: {type: string}
+              html: {type: string, description: 'It has no raw HTML, pictures or unsafe links.'}
+              by: {oneOf: [{$ref: '#/components/schemas/Person'}, {type: 'null'}]}
+              at: {type: string, format: date-time}
+    SectionText:
+      description: Markdown. Null or an empty text clears the section.
+      type: [string, 'null']
+      maxLength: 10000
+    PostmortemChange:
+      type: object
+      properties:
+        summary: {$ref: '#/components/schemas/SectionText'}
+        impact: {$ref: '#/components/schemas/SectionText'}
+        cause: {$ref: '#/components/schemas/SectionText'}
+        lessons: {$ref: '#/components/schemas/SectionText'}
+        versions:
+          description: >-
+            The `version` that the author saw, by section. Texts that they did not see are kept. The
+            status is 409 if this peer lacks that version, or if a section has several texts and no
+            version is given.
+          type: object
+          additionalProperties: {type: string}
+        state: {$ref: '#/components/schemas/PostmortemState'}
+        add_key_events: {$ref: '#/components/schemas/TimelineIds'}
+        remove_key_events: {$ref: '#/components/schemas/TimelineIds'}
+    TimelineIds: {type: array, maxItems: 100, items: {type: string}}
+    Insights:
+      type: object
+      required: [since, weeks, time_to_acknowledge, time_to_resolve, alerts, pages, follow_ups,
+                 partial]
+      properties:
+        since: {type: string, format: date-time}
+        weeks:
+          type: array
+          items:
+            type: object
+            required: [since, until, severities]
+            properties:
+              since: {type: string, format: date-time}
+              until: {type: string, format: date-time}
+              severities:
+                description: Incidents by the name of their severity, which is empty for none.
+                type: object
+                additionalProperties: {type: integer}
+        time_to_acknowledge: {$ref: '#/components/schemas/Durations'}
+        time_to_resolve: {$ref: '#/components/schemas/Durations'}
+        alerts:
+          type: array
+          items:
+            type: object
+            required: [name, firings, incidents]
+            properties:
+              name: {type: string}
+              firings: {type: integer}
+              incidents: {type: integer}
+        pages:
+          type: array
+          items:
+            type: object
+            required: [person, pages, at_night]
+            properties:
+              person: {$ref: '#/components/schemas/Person'}
+              pages: {type: integer}
+              at_night: {type: integer}
+        follow_ups:
+          type: object
+          required: [open, overdue]
+          properties:
+            open: {type: integer}
+            overdue: {type: integer}
+        partial: {type: boolean}
+    Durations:
+      type: object
+      required: [incidents, median_seconds, p90_seconds]
+      properties:
+        incidents: {type: integer}
+        median_seconds: {type: [integer, 'null']}
+        p90_seconds: {type: [integer, 'null']}
     Result:
       type: object
       required: [incident, task, changed, remarks]
@@ -989,6 +1394,7 @@ components:
         text: {type: string, minLength: 1, maxLength: 3000}
         assignees: {type: array, items: {$ref: '#/components/schemas/PersonId'}}
         status: {type: string}
+        due: {$ref: '#/components/schemas/DueDate'}
     TaskChange:
       type: object
       properties:
@@ -997,6 +1403,7 @@ components:
         assign: {type: array, items: {$ref: '#/components/schemas/PersonId'}}
         unassign: {type: array, items: {$ref: '#/components/schemas/PersonId'}}
         removed: {type: boolean}
+        due: {$ref: '#/components/schemas/DueDate'}
         versions: {$ref: '#/components/schemas/TaskVersions'}
     NewNote:
       type: object
@@ -1188,6 +1595,13 @@ components:
       properties:
         groupKey: {type: string}
         alerts: {type: array, items: {type: object}}
+    AlertTest:
+      allOf: [{$ref: '#/components/schemas/AlertGroup'}]
+      type: object
+      properties:
+        try:
+          description: An `alerts` section to use instead of the stored one.
+          type: object
     AlertResult:
       type: object
       required: [action, incident]
@@ -1218,6 +1632,129 @@ components:
               page: {type: [string, 'null'], description: The policies of the rule and the severity}
               private: {type: boolean}
               workspace: {type: string}
+    Section:
+      type: object
+      required: [value, conflicts, version]
+      properties:
+        value: {type: object, description: Empty if nothing is stored.}
+        conflicts:
+          description: Values that were set concurrently, and are not in effect.
+          type: array
+          items:
+            type: object
+            required: [key, value, set_by]
+            properties:
+              key: {type: string}
+              value: {}
+              set_by: {type: string}
+        version: {type: string}
+    Applied:
+      type: object
+      required: [dry_run, changes, kept, warnings]
+      properties:
+        dry_run: {type: boolean}
+        changes:
+          type: array
+          items:
+            type: object
+            required: [key, path, action, differences]
+            properties:
+              key: {type: string}
+              path: {type: string}
+              action: {enum: [create, update, delete]}
+              differences:
+                type: array
+                items:
+                  type: object
+                  required: [path, before, after]
+                  properties: {path: {type: string}, before: {}, after: {}}
+        kept:
+          description: The stored entries that `prune` would delete.
+          type: array
+          items: {type: string}
+        warnings: {type: array, items: {type: string}}
+        wait: {type: object}
+    TokenRole: {enum: [reader, responder, alerts, operator]}
+    Tokens:
+      type: object
+      required: [admins]
+      properties:
+        admins:
+          type: array
+          items:
+            type: object
+            required: [name, role, state, granted_by]
+            properties:
+              name: {type: string}
+              role: {$ref: '#/components/schemas/TokenRole'}
+              state: {enum: [granted, revoked, void]}
+              granted_by: {type: string}
+    NewToken:
+      type: object
+      required: [name, role]
+      properties:
+        name: {type: string, maxLength: 64}
+        role: {$ref: '#/components/schemas/TokenRole'}
+    GrantedToken:
+      allOf: [{$ref: '#/components/schemas/NewToken'}]
+      type: object
+      required: [token, wait]
+      properties:
+        token: {type: string}
+        wait: {type: object}
+    TokenName:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+    RevokedToken:
+      type: object
+      required: [name, was, gave, wait]
+      properties:
+        name: {type: string}
+        was: {enum: [granted, revoked]}
+        gave:
+          description: The tokens that this one has granted. They stay valid.
+          type: array
+          items: {type: string}
+        wait: {type: object}
+    SignInMethods:
+      type: object
+      required: [oidc, email, sms, push]
+      properties:
+        oidc: {type: [string, 'null'], description: The address that starts single sign-on.}
+        email: {type: boolean}
+        sms: {type: boolean}
+        push: {type: boolean}
+    LinkRequest:
+      type: object
+      required: [address]
+      properties:
+        address:
+          description: An e-mail address, a phone number, an ntfy topic or a Pushover key.
+          type: string
+    LinkRequested:
+      type: object
+      required: [minutes]
+      properties:
+        minutes: {type: integer, description: How long a link works.}
+    NewSignInLink:
+      type: object
+      required: [user]
+      properties:
+        user: {type: string, description: 'A Slack id, an e-mail address, or a part of a name.'}
+    SignInLink:
+      type: object
+      required: [url, user, expires_at]
+      properties:
+        url: {type: string}
+        user:
+          allOf: [{$ref: '#/components/schemas/Person'}]
+          type: object
+          required: [guest]
+          properties:
+            guest: {type: boolean}
+        expires_at: {type: string, format: date-time}
     SignIn:
       description: Exactly one of the two.
       type: object
@@ -1226,10 +1763,19 @@ components:
         link: {type: string}
     Session:
       type: object
-      required: [user, peer]
+      required: [user, peer, slack]
       properties:
         user: {$ref: '#/components/schemas/User'}
         peer: {$ref: '#/components/schemas/Peer'}
+        slack:
+          type: object
+          required: [unreachable, waiting]
+          properties:
+            unreachable: {type: boolean, description: Whether this peer gets no answer from Slack.}
+            waiting:
+              description: What waits meanwhile, such as `channels`, `board`, `notices` or `persona`.
+              type: array
+              items: {type: string}
     User:
       type: object
       required: [id, name, role, guest]

@@ -58,7 +58,7 @@ for (const { method, target, request, status, type, body } of lines.map((line) =
   const content = response.content[media] ?? response.content[media.replace(/\/.*/, "/*")];
   assert(content, `${what}: the type ${media} is not documented`);
   if (media === "application/json") check(content.schema, JSON.parse(body), what);
-  if (status >= 300) continue;
+  if (status >= 400) continue;
   unseen.delete(operation.operationId);
   const accepted = operation.requestBody?.content["application/json"].schema;
   if (accepted && typeof request === "object" && !target.startsWith("/alerts/")) {
