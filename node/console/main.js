@@ -1,7 +1,8 @@
 // Starts the console, and opens the page that the address and the session call for.
 
+import { announcer } from "./announcer.js";
 import { session } from "./api/session.js";
-import { signInView, signInWithLink } from "./pages/sign_in.js";
+import { signInPage, signInWithLink, takeReturnPath } from "./pages/sign_in.js";
 import { currentRoute, replaceAddress } from "./router.js";
 import { openPage } from "./sections.js";
 import { shellView } from "./shell.js";
@@ -13,6 +14,7 @@ import { clearToasts } from "./ui/toasts.js";
 
 /** @type {import("./router.js").Page | null} */
 let page = null;
+let signedIn = false;
 let leave = new AbortController();
 /** The user whose drafts and messages the console holds. */
 let userId = "";
@@ -21,16 +23,22 @@ function showPage() {
   leave.abort();
   leave = new AbortController();
   closeDialogs();
-  page = session.current && openPage(currentRoute(), session.current.user, leave.signal);
+  const user = session.current?.user;
+  signedIn = Boolean(user);
+  page = user ? openPage(currentRoute(), user, leave.signal) : signInPage(leave.signal);
   redrawNow();
   window.scrollTo(0, 0);
-  /** @type {HTMLElement | null} */ (document.querySelector(page ? "main" : "input"))?.focus();
+  document.querySelector("main")?.focus();
 }
 
 // The code of a personal link leaves the address bar and the history before it is used.
 async function followAddress() {
-  const [first, ...code] = currentRoute().parts;
-  if (first === "link") replaceAddress("/incidents");
+  const { parts, query } = currentRoute();
+  const [first, ...code] = parts;
+  if (first === "link") {
+    const next = query.get("next") ?? takeReturnPath() ?? "";
+    replaceAddress(/^\/(?!link)/.test(next) ? next : "/incidents");
+  }
   showPage();
   if (first === "link") await signInWithLink(code.join("/"));
 }
@@ -41,16 +49,17 @@ function followSession() {
   if (!sameUser) {
     clearDrafts();
     clearToasts();
+    announcer.reset();
     userId = id;
   }
-  if (!sameUser || Boolean(id) !== Boolean(page)) showPage();
+  if (!sameUser || Boolean(id) !== signedIn) showPage();
   redraw();
 }
 
 function view() {
-  const title = `${page?.title ?? "Sign in"} · Muster`;
+  const title = `${announcer.headline || (page?.title ?? "Sign in")} · Muster`;
   if (document.title !== title) document.title = title;
-  return page && session.current ? shellView(session.current, page) : signInView();
+  return page && session.current && signedIn ? shellView(session.current, page) : page?.view();
 }
 
 mount(/** @type {Element} */ (document.getElementById("app")), view);
@@ -59,3 +68,4 @@ window.addEventListener("hashchange", followAddress);
 document.addEventListener("keydown", handleShortcut);
 await followAddress();
 void session.watch();
+void announcer.watch();

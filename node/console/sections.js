@@ -6,6 +6,9 @@ import { IncidentListPage } from "./pages/incident_list.js";
 import { insightsPage } from "./pages/insights/page.js";
 import { onCallPage } from "./pages/on_call/page.js";
 import { personasPage } from "./pages/personas.js";
+import { PostmortemPage } from "./pages/postmortem/page.js";
+import { settingsPage } from "./pages/settings/page.js";
+import { tasksPage } from "./pages/tasks.js";
 import { h } from "./ui/dom.js";
 import { empty } from "./ui/widgets.js";
 
@@ -13,28 +16,34 @@ import { empty } from "./ui/widgets.js";
 /** @import { Page, Route } from "./router.js" */
 /**
  * @typedef {{path: string, title: string, icon: import("./ui/icons.js").IconName,
- *   open: (signal: AbortSignal, route: Route) => Page}} Section
+ *   open: (signal: AbortSignal, route: Route) => Page, roles?: User["role"][]}} Section
  */
+
+/** @type {User["role"][]} */
+const STAFF = ["reader", "operator"];
+/** @type {User["role"][]} */
+const OPERATOR = ["operator"];
+
+/** @type {Section["open"]} */
+function incidentsPage(signal, { parts: [, ...id], query }) {
+  if (id.length === 0) return new IncidentListPage(signal, query);
+  if (id.at(-1) === "postmortem") return new PostmortemPage(signal, id.slice(0, -1).join("/"));
+  return new IncidentPage(signal, id.join("/"), query.get("at"));
+}
 
 /** @type {Section[]} */
 const SECTIONS = [
-  {
-    path: "incidents",
-    title: "Incidents",
-    icon: "alert",
-    open: (signal, { parts, query }) =>
-      parts.length > 1
-        ? new IncidentPage(signal, parts.slice(1).join("/"), query.get("at"))
-        : new IncidentListPage(signal, query),
-  },
+  { path: "incidents", title: "Incidents", icon: "alert", open: incidentsPage },
+  { path: "tasks", title: "Tasks", icon: "ok", open: tasksPage },
   { path: "on-call", title: "On-call", icon: "bell", open: onCallPage },
   { path: "insights", title: "Insights", icon: "chart", open: insightsPage },
-  { path: "cluster", title: "Cluster", icon: "cluster", open: clusterPage },
-  { path: "personas", title: "Personas", icon: "person", open: personasPage },
+  { path: "cluster", title: "Cluster", icon: "cluster", open: clusterPage, roles: STAFF },
+  { path: "personas", title: "Personas", icon: "person", open: personasPage, roles: STAFF },
+  { path: "settings", title: "Settings", icon: "sliders", open: settingsPage, roles: OPERATOR },
 ];
 
 /** @param {User} user */
-export const sectionsOf = (user) => (user.role === "responder" ? SECTIONS.slice(0, 2) : SECTIONS);
+export const sectionsOf = ({ role }) => SECTIONS.filter(({ roles }) => roles?.includes(role) ?? true);
 
 /** @param {Route} route */
 export const sectionAt = ({ parts }) =>
@@ -51,7 +60,7 @@ export function openPage(route, user, signal) {
   if (section && sectionsOf(user).includes(section)) return section.open(signal, route);
   const title = section ? "No access" : "Page not found";
   const text = section
-    ? `${section.title} needs the reader or operator role.`
+    ? `${section.title} needs the ${section.roles?.join(" or ")} role.`
     : "The console has no page at this address.";
   const back = () => h("a.button", { href: "#/incidents" }, "Go to incidents");
   return {

@@ -1,7 +1,9 @@
-// What surrounds every page: the navigation, the user, and the state of the connection.
+// What surrounds every page: the navigation, the user and the notices.
 
+import { announcer } from "./announcer.js";
 import { asApiError } from "./api/client.js";
 import { session } from "./api/session.js";
+import { noticesView } from "./notices.js";
 import { currentRoute } from "./router.js";
 import { sectionAt, sectionsOf } from "./sections.js";
 import { openDialog } from "./ui/dialog.js";
@@ -9,12 +11,12 @@ import { h } from "./ui/dom.js";
 import { plural, titleOf } from "./ui/format.js";
 import { icon } from "./ui/icons.js";
 import { toast, toastsView } from "./ui/toasts.js";
-import { avatar, banner, button, iconButton } from "./ui/widgets.js";
+import { avatar, button, iconButton } from "./ui/widgets.js";
 
 /** @import { Session, User } from "./api/types.js" */
 
 const SHORTCUTS = [
-  ["1 2 3 4 5", "Go to a section"],
+  ["1 2 3 4 5 6 7", "Go to a section"],
   ["/", "Search"],
   ["j k", "Next or previous row"],
   ["n", "Declare an incident"],
@@ -89,35 +91,12 @@ function peerState({ name, peers, reachable }) {
   );
 }
 
-/** @param {Session["peer"]} peer */
-function connectionNotice({ name, peers, reachable, read_only }) {
-  if (session.outage) {
-    return banner(
-      "danger",
-      "alert",
-      `Cannot reach ${name}.`,
-      "This page may be out of date. It reconnects by itself and keeps what you type.",
-    );
-  }
-  if (read_only) {
-    return banner("warning", "lock", `${name} is read-only.`, "Use another peer to make changes.");
-  }
-  return (
-    reachable < peers &&
-    banner(
-      "warning",
-      "conflict",
-      `${name} is cut off from ${peers - reachable} of ${plural(peers - 1, "other peer")}.`,
-      "You can keep working. Changes on both sides merge when the peers reconnect.",
-    )
-  );
-}
-
 /**
  * @param {Session} current
  * @param {import("./router.js").Page} page
  */
-export function shellView({ user, peer }, page) {
+export function shellView(current, page) {
+  const { user, peer } = current;
   const skip = () => document.querySelector("main")?.focus();
   return h(
     "div.shell",
@@ -126,6 +105,11 @@ export function shellView({ user, peer }, page) {
       button("Skip to content", { class: "skip", onclick: skip }),
       h("a.brand", { href: "#/incidents" }, h("img", { src: "logo.svg", alt: "" }), "Muster"),
       navigation(user),
+      announcer.canAskPermission &&
+        button([icon("bell"), "Turn on notifications"], {
+          class: "compact notify",
+          onclick: () => Notification.requestPermission(),
+        }),
       peerState(peer),
       h(
         "div.account",
@@ -141,7 +125,7 @@ export function shellView({ user, peer }, page) {
     h(
       "main",
       { tabindex: -1 },
-      h("div.connection", { role: "status" }, connectionNotice(peer)),
+      h("div.connection", { role: "status" }, noticesView(current)),
       h("div.page.stack", { key: currentRoute().parts[0] }, page.view()),
       toastsView(),
     ),

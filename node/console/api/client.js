@@ -77,7 +77,7 @@ export async function request(method, path, { query, body, key, signal, timeoutM
   const json = await response.json().catch(() => null);
   if (response.ok && json) return json;
   if (response.ok) throw new ApiError(0, "Muster's answer was incomplete");
-  if (response.status === 401 && path !== "/session") {
+  if (response.status === 401 && !["/session", "/sign-in"].includes(path)) {
     apiEvents.dispatchEvent(new Event("unauthorized"));
   }
   throw new ApiError(response.status, `${json?.error ?? `the server answered ${response.status}`}`);

@@ -7,7 +7,10 @@ export type User = Person & { role: "operator" | "reader" | "responder"; guest: 
 export type Session = {
   user: User;
   peer: { name: string; peers: number; reachable: number; read_only: boolean };
+  slack?: { unreachable: boolean; waiting: string[] }; // An older peer has none.
 };
+
+export type SignInMethods = { oidc: string | null; email: boolean; sms: boolean; push: boolean };
 
 export type Settings = {
   statuses: { name: string; finished: boolean }[];
@@ -34,6 +37,9 @@ export type Summary = {
   // An older peer has neither these nor the further times of an Incident.
   mark?: "drill" | "false_alarm" | "duplicate" | null;
   duplicate_of?: string | null;
+  paging?: Person[];
+  paging_since?: string | null;
+  matches?: { in: string; label: string; text: string }[];
 };
 
 export type IncidentList = {
@@ -51,8 +57,55 @@ export type Task = {
   finished: boolean;
   removed: boolean;
   assignees: Person[];
+  due?: string | null;
   versions: { text: string; status: string };
 };
+
+export type ListedTask = Pick<Task, "id" | "number" | "text" | "status" | "assignees" | "due"> & {
+  created_at: string;
+  incident: Summary;
+};
+
+export type TaskPage = {
+  tasks: ListedTask[];
+  total: number;
+  next: string | null;
+  partial: boolean;
+  version: string;
+};
+
+export type PostmortemSection = {
+  text: string;
+  version: string;
+  texts: { text: string; html: string; by: Person; at: string }[];
+};
+export type Postmortem = { state: string; sections: Record<string, PostmortemSection> };
+
+export type Spread = {
+  incidents: number;
+  median_seconds: number | null;
+  p90_seconds: number | null;
+};
+export type Week = { since: string; until: string; severities: Record<string, number> };
+
+export type Insights = {
+  since: string;
+  partial: boolean;
+  weeks: Week[];
+  time_to_acknowledge: Spread;
+  time_to_resolve: Spread;
+  alerts: { name: string; firings: number; incidents: number }[];
+  pages: { person: Person; pages: number; at_night: number }[];
+  follow_ups: { open: number; overdue: number };
+};
+
+export type StoredSection = {
+  value: Record<string, any> | null;
+  version: string;
+  conflicts: { key: string; set_by: string; value: unknown }[];
+};
+
+export type Token = { name: string; role: string; state: string; granted_by: string };
 
 export type Conflict = {
   field: string;
@@ -83,10 +136,13 @@ export type Incident = Summary & {
   channel_error: string | null;
   versions: { title: string; severity: string; lead: string; phase: string };
   tasks: Task[];
+  postmortem?: { state: string; conflicts: string[] };
   conflicts: Conflict[];
 };
 
 export type TimelineEntry = {
+  id?: string;
+  key_event?: boolean;
   at: string;
   text: string;
   type: string;

@@ -1,6 +1,7 @@
 // The live list of incidents, with search, filters and paging.
 
 import { incidentPath } from "../api/client.js";
+import { nameLookup } from "../api/names.js";
 import { resourceAt } from "../api/resource.js";
 import { session } from "../api/session.js";
 import { replaceAddress } from "../router.js";
@@ -24,11 +25,13 @@ import {
 import { openDeclareForm } from "./declare.js";
 import {
   channelLabel,
+  indexingNotice,
   loadSettings,
   markBadge,
   phaseLabel,
   severityBadge,
 } from "./incident/labels.js";
+import { LINKED_FILTERS, linkedFiltersView, matchesView } from "./incident_search.js";
 
 /** @import { Resource } from "../api/resource.js" */
 /** @import { IncidentList, Summary } from "../api/types.js" */
@@ -36,7 +39,7 @@ import {
 
 const PAGE_SIZE = 25;
 const SEARCH_DELAY_MS = 150;
-const FILTERS = ["q", "state", "severity", "phase", "mine", "days"];
+const FILTERS = ["q", "state", "severity", "phase", "mine", "days", ...LINKED_FILTERS];
 const STATES = [
   ["", "All"],
   ["open", "Open"],
@@ -61,6 +64,7 @@ export class IncidentListPage {
   #filters;
   #settings;
   #list;
+  #nameOf;
 
   /**
    * @param {AbortSignal} signal
@@ -69,6 +73,7 @@ export class IncidentListPage {
   constructor(signal, query) {
     this.#filters = Object.fromEntries(FILTERS.map((name) => [name, query.get(name) ?? ""]));
     this.#settings = loadSettings(signal);
+    this.#nameOf = nameLookup(signal);
     /** @type {Resource<IncidentList>} */
     const list = resourceAt(signal, "/incidents", () => this.#query());
     this.#list = list.follow(async ({ partial, version }) => (partial ? null : { version }));
@@ -90,13 +95,8 @@ export class IncidentListPage {
       ),
       this.#toolbar(),
       failure && banner("warning", "alert", "This list may be out of date.", failure.message),
-      this.#list.data?.partial &&
-        banner(
-          "info",
-          "clock",
-          "This peer is still indexing incidents.",
-          "Some may be missing from the list.",
-        ),
+      this.#list.data?.partial && indexingNotice(),
+      linkedFiltersView(this.#filters, this.#nameOf, () => this.#clear()),
       h(
         "div.card",
         loaded(this.#list, ({ incidents }) => this.#rows(incidents)),
@@ -113,7 +113,7 @@ export class IncidentListPage {
       q: q.trim(),
       lead: mine === "lead" ? "me" : "",
       participant: mine === "participant" ? "me" : "",
-      since: days && since.getTime() > 0 ? since.toISOString().replace(/\.\d+/, "") : "",
+      since: days && since.getTime() > 0 ? since.toISOString().replace(/\.\d+/, "") : rest.since,
       limit: PAGE_SIZE,
       after: this.#pager.after,
     };
@@ -128,6 +128,10 @@ export class IncidentListPage {
       replaceAddress("/incidents", this.#filters);
       void this.#list.load();
     }, delayMs);
+  }
+
+  #clear() {
+    this.#filter(Object.fromEntries(FILTERS.map((name) => [name, ""])));
   }
 
   #toolbar() {
@@ -177,12 +181,11 @@ export class IncidentListPage {
         "success",
       );
     }
-    const clear = () => this.#filter(Object.fromEntries(FILTERS.map((name) => [name, ""])));
     return empty(
       "search",
       "No incidents match",
       "Try other words or fewer filters.",
-      button("Clear filters", { onclick: clear }),
+      button("Clear filters", { onclick: () => this.#clear() }),
     );
   }
 
@@ -201,7 +204,9 @@ export class IncidentListPage {
           channelLabel(incident),
           markBadge(incident),
           conflict_count > 0 && badge("warning", plural(conflict_count, "conflict")),
+          incident.paging_since && badge("danger", icon("bell"), "Paging"),
         ),
+        matchesView(incident, this.#filters.q),
       ),
       h("div", severityBadge(incident.severity, this.#settings.data)),
       h("div", phaseLabel(incident.phase)),

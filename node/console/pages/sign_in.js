@@ -1,23 +1,46 @@
-// Signing in with a token or a personal link.
+// Signing in with single sign-on, a personal link or a token.
 
-import { asApiError } from "../api/client.js";
+import { asApiError, request } from "../api/client.js";
+import { resourceAt } from "../api/resource.js";
 import { session } from "../api/session.js";
 import { h, redraw } from "../ui/dom.js";
 import { Draft } from "../ui/draft.js";
 import { toast } from "../ui/toasts.js";
 import { banner, button, field, formError } from "../ui/widgets.js";
 
+/** @import { Resource } from "../api/resource.js" */
+/** @import { SignInMethods } from "../api/types.js" */
+
+const METHODS_POLL_MS = 60_000;
+const RETURN_KEY = "muster-return-to";
+const OR = new Intl.ListFormat("en", { type: "disjunction" });
+
 const token = new Draft();
+const address = new Draft();
+let requested = "";
 /** `retry` holds the code of a link that the peer could not check. */
 const link = { busy: false, error: "", retry: "" };
 
 // A used link is no error for a browser that turns out to be signed in.
 session.addEventListener("change", () => {
-  if (session.current) Object.assign(link, { error: "", retry: "" });
+  if (!session.current) return;
+  Object.assign(link, { error: "", retry: "" });
+  requested = "";
 });
 
-/** @param {string} code */
+/** Returns the path of the page at which single sign-on began, once. */
+export function takeReturnPath() {
+  const path = sessionStorage.getItem(RETURN_KEY);
+  sessionStorage.removeItem(RETURN_KEY);
+  return path;
+}
+
+/** @param {string} code Empty if the peer has refused the link of a page or a message. */
 export async function signInWithLink(code) {
+  if (!code) {
+    if (!session.current) link.error = "This link has expired or has been used. Get a new one.";
+    return redraw();
+  }
   Object.assign(link, { busy: true, error: "", retry: "" });
   redraw();
   try {
@@ -37,31 +60,80 @@ function signInWithToken(text) {
   return session.signIn({ token: text });
 }
 
-function form() {
+/** @param {string} url */
+function singleSignOn(url) {
+  const onclick = () => sessionStorage.setItem(RETURN_KEY, location.hash.slice(1));
+  return h("a.button.primary", { href: url, onclick }, "Continue with single sign-on");
+}
+
+/** @param {string} text */
+async function requestLink(text) {
+  requested = "";
+  const { minutes } = await request("POST", "/sign-in/link", { body: { address: text } });
+  requested = `If Muster knows ${text}, a link is on its way. It works for ${minutes} minutes.`;
+}
+
+/** @param {SignInMethods} methods */
+function linkForm({ oidc, email, sms, push }) {
+  const kinds = [email && "e-mail address", sms && "phone number", push && "push topic"];
+  const label = OR.format(kinds.filter((kind) => kind !== false));
+  return (
+    label &&
+    h(
+      "form.stack.tight",
+      { onsubmit: address.submit(requestLink) },
+      field(
+        `Your ${label}`,
+        h("input.input", {
+          ...address.input,
+          inputmode: email ? "email" : null,
+          autocapitalize: "none",
+          autocomplete: email ? "email" : "off",
+          required: true,
+        }),
+      ),
+      formError(address.error),
+      button("Send me a link", {
+        type: "submit",
+        class: !oidc && "primary",
+        "aria-disabled": address.busy,
+      }),
+      h(
+        "div",
+        { role: "status" },
+        requested
+          ? banner("success", "check", "", requested)
+          : h("p.muted.small", "Use a contact at which Muster can page you."),
+      ),
+    )
+  );
+}
+
+/** @param {SignInMethods | null} methods */
+function choices(methods) {
+  const withoutSlack = [methods?.oidc && singleSignOn(methods.oidc), methods && linkForm(methods)];
   return h(
-    "form.card.stack",
-    { onsubmit: token.submit(signInWithToken) },
+    "div.card.stack",
     session.ended && banner("info", "info", "Your session has ended.", "Sign in to continue."),
     formError(link.error),
     link.retry && button("Try the link again", { onclick: () => signInWithLink(link.retry) }),
+    withoutSlack.map((view) => view && [view, h("div.divider", "or")]),
     h(
-      "div.stack.tight",
-      h("h2", "From Slack"),
-      h(
-        "p.muted",
-        "Type ",
-        h("code", "/ir web"),
-        " and open your personal link. ",
-        "The sign-in keeps working while Slack is down.",
-      ),
+      "p",
+      "In Slack, type ",
+      h("code", "/ir web"),
+      " and open your personal link. If Slack is down, an operator can make you one with ",
+      h("code", "muster sign-ins link"),
+      ".",
     ),
     h("div.divider", "or"),
-    field(
-      "Access token",
-      h("input.input", { ...token.input, type: "password", required: true, autofocus: true }),
+    h(
+      "form.stack.tight",
+      { onsubmit: token.submit(signInWithToken) },
+      field("Access token", h("input.input", { ...token.input, type: "password", required: true })),
+      formError(token.error),
+      button("Sign in", { type: "submit", "aria-disabled": token.busy }),
     ),
-    formError(token.error),
-    button("Sign in", { type: "submit", class: "primary", "aria-disabled": token.busy }),
   );
 }
 
@@ -75,12 +147,23 @@ function waiting() {
   );
 }
 
-export function signInView() {
-  return h(
-    "main.sign-in",
-    { tabindex: -1 },
-    h("img", { src: "logo.svg", alt: "" }),
-    h("h1", "Sign in to Muster"),
-    (session.known || link.error) && !link.busy ? form() : waiting(),
-  );
+/**
+ * @param {AbortSignal} signal
+ * @returns {import("../router.js").Page}
+ */
+export function signInPage(signal) {
+  /** @type {Resource<SignInMethods>} */
+  const methods = resourceAt(signal, "/sign-in");
+  methods.poll(METHODS_POLL_MS);
+  const answered = () => methods.data ?? methods.error;
+  const ready = () => (session.known || link.error) && !link.busy && answered();
+  const view = () =>
+    h(
+      "main.sign-in",
+      { tabindex: -1 },
+      h("img", { src: "logo.svg", alt: "" }),
+      h("h1", "Sign in to Muster"),
+      ready() ? choices(methods.data) : waiting(),
+    );
+  return { title: "Sign in", view };
 }

@@ -23,12 +23,12 @@ export class Draft {
    * what was typed in the meantime.
    * @param {(text: string) => Promise<unknown>} send
    */
-  submit(send) {
+  submit(send, { mayBeEmpty = false } = {}) {
     return async (/** @type {Event} */ event) => {
       event.preventDefault();
       const sent = this.text;
       if (this.busy) return;
-      this.error = sent.trim() ? "" : "Enter some text first.";
+      this.error = sent.trim() || mayBeEmpty ? "" : "Enter some text first.";
       if (this.error) return;
       this.busy = true;
       try {

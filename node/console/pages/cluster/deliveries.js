@@ -8,10 +8,12 @@ import { badge, card, empty, loaded, table, timeAgo } from "../../ui/widgets.js"
 /** @import { Backlog, Status, Webhook } from "../../api/types.js" */
 
 /**
+ * Returns the work that waits for Slack.
  * @param {Status} status
  * @returns {[string, Backlog][]}
  */
-export const backlogsOf = (status) => Object.entries({ boards: status.boards, ...status.backlogs });
+export const backlogsOf = ({ boards, backlogs }) =>
+  Object.entries({ boards, ...backlogs }).filter(([name]) => !name.startsWith("webhook"));
 
 /** @param {Backlog} backlog */
 function problemsOf({ why_not, missing_scopes = [], refused = {} }) {

@@ -19,7 +19,7 @@ import { MARK_NAMES, phaseLabel, severityBadge } from "./labels.js";
  * @param {Child} value
  * @param {false | ((event: Event) => void)} [edit]
  */
-function property(label, value, edit) {
+export function property(label, value, edit) {
   const content = value ?? h("span.muted", "Not set");
   return h(
     "div.property",
@@ -131,7 +131,7 @@ const moment = (time) => h("time", { datetime: time }, `${date(time)}, ${clock(t
  * @param {IncidentStore} store
  * @param {Incident} incident
  */
-function recordProperties(store, incident) {
+export function recordProperties(store, incident) {
   const { started_at, resolved_at, declared_at, duplicate_of, mark = null } = incident;
   const editable = store.editable && Boolean(declared_at);
   /** @type {(label: string, key: "started_at" | "detected_at" | "resolved_at") => Child} */

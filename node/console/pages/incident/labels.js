@@ -4,7 +4,7 @@ import { resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
 import { titleOf } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
-import { badge } from "../../ui/widgets.js";
+import { badge, banner, empty } from "../../ui/widgets.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { Settings, Severity, Summary } from "../../api/types.js" */
@@ -38,6 +38,16 @@ export const MARK_NAMES = new Map([
 
 /** @param {Summary} incident */
 export const markBadge = ({ mark }) => mark && badge("neutral", MARK_NAMES.get(mark));
+
+export const notFoundView = () =>
+  empty(
+    "search",
+    "Incident not found",
+    "It does not exist, it is private, or it has not reached this peer yet.",
+  );
+
+export const indexingNotice = () =>
+  banner("info", "clock", "This peer is still indexing incidents.", "Some may be missing here.");
 
 /** @param {AbortSignal} signal */
 export function loadSettings(signal) {

@@ -1,16 +1,15 @@
 // The live page of one incident.
 
-import { apiUrl } from "../../api/client.js";
 import { session } from "../../api/session.js";
 import { editText } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { duration, secondsBetween } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
-import { banner, button, empty, iconButton, loaded } from "../../ui/widgets.js";
+import { banner, button, iconButton, loaded } from "../../ui/widgets.js";
 import { conflictsView } from "./conflicts.js";
 import { detailsView } from "./details.js";
 import { historyBar, historyButton } from "./history.js";
-import { channelLabel, markBadge, phaseLabel, severityBadge } from "./labels.js";
+import { channelLabel, markBadge, notFoundView, phaseLabel, severityBadge } from "./labels.js";
 import { pagesView } from "./pages.js";
 import { StatusCard } from "./status.js";
 import { IncidentStore } from "./store.js";
@@ -52,16 +51,7 @@ export class IncidentPage {
       failure && banner("warning", "alert", "This page may be out of date.", failure.message),
       shown.data
         ? this.#body(shown.data)
-        : h(
-            "div.card",
-            live.error?.status === 404
-              ? empty(
-                  "search",
-                  "Incident not found",
-                  "It does not exist, it is private, or it has not reached this peer yet.",
-                )
-              : loaded(shown, () => null),
-          ),
+        : h("div.card", live.error?.status === 404 ? notFoundView() : loaded(shown, () => null)),
     ];
   }
 
@@ -77,7 +67,6 @@ export class IncidentPage {
         send: (title) =>
           store.send("PATCH", "", { title, versions: { title: incident.versions.title } }),
       });
-    const postmortem = apiUrl(`${store.path}/postmortem`, { format: "md" });
     return h(
       "div.page-head",
       h(
@@ -99,7 +88,7 @@ export class IncidentPage {
       h(
         "div.row",
         historyButton(store),
-        h("a.button", { href: postmortem, download: true }, icon("download"), "Postmortem"),
+        h("a.button", { href: `#${store.path}/postmortem` }, icon("note"), "Postmortem"),
         store.editable && incident.state !== "undeclared" && this.#resolveButton(incident),
       ),
     );
@@ -139,7 +128,7 @@ export class IncidentPage {
           "div.stack",
           this.#status.view(incident),
           conflictsView(this.#store, incident),
-          !this.#store.at && channelNotice(incident),
+          !this.#store.at && [postmortemNotice(this.#store, incident), channelNotice(incident)],
           this.#tasks.view(incident),
           this.#timeline.view(),
         ),
@@ -147,6 +136,17 @@ export class IncidentPage {
       ),
     ];
   }
+}
+
+/**
+ * @param {IncidentStore} store
+ * @param {Incident} incident
+ */
+function postmortemNotice(store, { postmortem }) {
+  if (!postmortem?.conflicts.length) return null;
+  const title = `The postmortem has several versions of: ${postmortem.conflicts.join(", ")}.`;
+  const link = h("a", { href: `#${store.path}/postmortem` }, "Combine them");
+  return banner("warning", "conflict", title, link);
 }
 
 /** @param {Incident} incident */

@@ -17,13 +17,16 @@ export class IncidentStore {
   #openedId;
   /** @type {Set<string>} The changes that attempt() is sending. */
   #sending = new Set();
+  /** @type {Resource<any>[]} Further data of the page, which is loaded after each change. */
+  parts = [];
 
   /**
    * @param {AbortSignal} signal
    * @param {string} id
    * @param {string | null} at
+   * @param {string} [subpage] What follows the incident's path in the page's address.
    */
-  constructor(signal, id, at) {
+  constructor(signal, id, at, subpage = "") {
     this.#id = this.#openedId = id;
     /** The time that the page shows, or null for the present. */
     this.at = at && !Number.isNaN(Date.parse(at)) ? at : null;
@@ -39,10 +42,12 @@ export class IncidentStore {
     this.live.follow(async (incident) => {
       if (signal.aborted) return null;
       this.#id = incident.id; // It differs after a merge.
-      replaceAddress(this.path, { at: this.at });
+      replaceAddress(this.path + subpage, { at: this.at });
       // Loaded second, so that they are at least as new as the version that is watched.
-      const [timeline] = await Promise.all([this.timeline.load(), this.at && this.past.load()]);
-      return timeline && { incident: incident.id, version: incident.version };
+      const parts = [this.timeline, ...this.parts, ...(this.at ? [this.past] : [])];
+      await Promise.all(parts.map((part) => part.load()));
+      if (parts.some(({ error }) => error?.transient)) return null;
+      return { incident: incident.id, version: incident.version };
     });
   }
 

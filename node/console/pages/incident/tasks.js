@@ -4,9 +4,10 @@ import { editText } from "../../ui/dialog.js";
 import { h } from "../../ui/dom.js";
 import { plural, titleOf } from "../../ui/format.js";
 import { icon } from "../../ui/icons.js";
-import { pick, pickPerson } from "../../ui/picker.js";
+import { pick } from "../../ui/picker.js";
 import { toast } from "../../ui/toasts.js";
 import { badge, button, card, formError, iconButton, person, prose } from "../../ui/widgets.js";
+import { assignButton, dueButton, dueLabel } from "./task_controls.js";
 
 /** @import { Incident, Task } from "../../api/types.js" */
 /** @import { Tone } from "../../ui/widgets.js" */
@@ -32,20 +33,22 @@ const routeOf = (task) => `/tasks/${encodeURIComponent(task.id)}`;
 
 export class TaskList {
   #store;
+  #title;
 
   /** @param {IncidentStore} store */
-  constructor(store) {
+  constructor(store, title = "Tasks") {
     this.#store = store;
+    this.#title = title;
   }
 
-  /** @param {Incident} incident */
+  /** @param {Pick<Incident, "tasks">} incident */
   view({ tasks }) {
     const present = tasks.filter((task) => !task.removed);
     const removed = tasks.filter((task) => task.removed);
     const finished = present.filter((task) => task.finished).length;
     const { editable } = this.#store;
     return card(
-      "Tasks",
+      this.#title,
       [
         present.length > 0 && h("span.muted.small", `${finished} of ${present.length} finished`),
         editable && this.#playbookButton(),
@@ -108,6 +111,8 @@ export class TaskList {
   /** @param {Task} task */
   #row(task) {
     const { editable } = this.#store;
+    /** @type {import("./task_controls.js").Change} */
+    const change = (body) => this.#store.attempt("PATCH", routeOf(task), body);
     return h(
       "li.task",
       { key: task.id, class: task.finished && "finished" },
@@ -117,12 +122,13 @@ export class TaskList {
         "div.controls",
         editable
           ? [
-              this.#assignButton(task),
+              assignButton(task, change, this.#store.participants),
+              dueButton(task, change),
               this.#statusButton(task),
               iconButton("edit", `Edit #${task.number}`, { onclick: () => this.#edit(task) }),
               iconButton("trash", `Remove #${task.number}`, { onclick: () => this.#remove(task) }),
             ]
-          : [task.assignees.map(person), taskBadge(task)],
+          : [task.assignees.map(person), dueLabel(task), taskBadge(task)],
       ),
     );
   }
@@ -178,29 +184,6 @@ export class TaskList {
       );
     return button([h("span.visually-hidden", `${label}: `), taskBadge(task)], {
       class: "quiet compact status",
-      "aria-haspopup": "dialog",
-      onclick,
-    });
-  }
-
-  /** @param {Task} task */
-  #assignButton(task) {
-    const { assignees } = task;
-    const label = `Assignees of #${task.number}`;
-    /** @param {Event} event */
-    const onclick = (event) =>
-      pickPerson(event, {
-        label,
-        chosen: assignees,
-        nearby: this.#store.participants,
-        choose: (who) => {
-          const verb = assignees.some(({ id }) => id === who?.id) ? "unassign" : "assign";
-          return this.#store.attempt("PATCH", routeOf(task), { [verb]: [who?.id] });
-        },
-      });
-    const content = assignees.length > 0 ? assignees.map(person) : [icon("person"), "Assign"];
-    return button([h("span.visually-hidden", `${label}: `), content], {
-      class: "quiet compact assignees",
       "aria-haspopup": "dialog",
       onclick,
     });

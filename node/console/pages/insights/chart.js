@@ -78,11 +78,11 @@ function scalesOf(plot) {
  * @returns {ChartConfiguration<"bar" | "line">}
  */
 function configurationOf(plot) {
-  const datasets = plot.series.map(({ name, values }, index) => ({
+  const datasets = plot.series.map(({ name, values, color }, index) => ({
     label: name,
     data: /** @type {number[]} */ (values),
-    backgroundColor: token(`series-${index + 1}`),
-    borderColor: token(`series-${index + 1}`),
+    backgroundColor: token(color ?? `series-${index + 1}`),
+    borderColor: token(color ?? `series-${index + 1}`),
     ...(plot.kind === "lines"
       ? { borderWidth: 2, pointRadius: 3, spanGaps: true }
       : { borderRadius: 3, maxBarThickness: 28 }),

@@ -1,122 +1,53 @@
-// The read models: totals from the built-in one, and a card for each.
+// Figures about the incidents that the user may see.
 
-import { request } from "../../api/client.js";
-import { Resource, resourceAt } from "../../api/resource.js";
-import { h } from "../../ui/dom.js";
-import { titleOf } from "../../ui/format.js";
-import { banner, loaded, pageHead, select, stats } from "../../ui/widgets.js";
-import { loadSettings } from "../incident/labels.js";
-import { ModelCard } from "./model_card.js";
+import { resourceAt } from "../../api/resource.js";
+import { session } from "../../api/session.js";
+import { replaceAddress } from "../../router.js";
+import { loaded, pageHead, select } from "../../ui/widgets.js";
+import { indexingNotice, loadSettings } from "../incident/labels.js";
+import { ChartView } from "./chart.js";
+import { modelsSection } from "./models.js";
+import { overviewView } from "./overview.js";
 
-/** @import { Model, ModelResult, Person } from "../../api/types.js" */
+/** @import { Resource } from "../../api/resource.js" */
+/** @import { Insights } from "../../api/types.js" */
 
-const LIST_POLL_MS = 2000; // The list is cheap and has the back-fill progress.
-const RESULTS_EVERY_POLLS = 5; // A result costs a scan.
-const PERIODS = [
-  ["7", "Last 7 days"],
-  ["30", "Last 30 days"],
-  ["90", "Last 90 days"],
-  ["", "All time"],
-];
-
-/** @param {ModelResult | null | undefined} result Of the built-in model. */
-function totalsView(result) {
-  /** @param {string} column */
-  const sum = (column) => (result?.rows ?? []).reduce((all, row) => all + Number(row[column]), 0);
-  /** @param {number} value */
-  const text = (value) => (result ? value.toLocaleString() : "–");
-  return stats([
-    ["Incidents", text(sum("incidents"))],
-    ["Still open", text(sum("incidents") - sum("resolved"))],
-    ["Resolved", text(sum("resolved"))],
-    ["Open follow-ups", text(sum("open_follow_ups"))],
-  ]);
-}
-
-/**
- * Returns a function that names severities and people as the other pages do.
- * @param {AbortSignal} signal
- * @returns {import("./series.js").Labeler}
- */
-function labeler(signal) {
-  const settings = loadSettings(signal);
-  /** @type {Resource<{people: Person[]}>} */
-  const people = resourceAt(signal, "/people");
-  void people.load();
-  return (field, value) => {
-    if (value === null || value === "") return "None";
-    if (field === "phase") return titleOf(`${value}`);
-    if (field === "hour") return `${value}:00`;
-    const known =
-      field === "severity"
-        ? settings.data?.severities.find(({ name }) => name === value)?.label
-        : people.data?.people.find(({ id }) => id === value)?.name;
-    return known ?? `${value}`;
-  };
-}
+const POLL_MS = 15_000; // Each answer costs a scan of the index.
+const DEFAULT_WEEKS = "12";
+const PERIODS = ["4", DEFAULT_WEEKS, "26", "52"].map((weeks) => [weeks, `Last ${weeks} weeks`]);
 
 /**
  * @param {AbortSignal} signal
+ * @param {import("../../router.js").Route} route
  * @returns {import("../../router.js").Page}
  */
-export function insightsPage(signal) {
-  const label = labeler(signal);
-  /** @type {Map<string, ModelCard>} */
-  const cards = new Map();
-  let days = "30";
-  let polls = 0;
-
-  /** @param {Model} model */
-  function cardOf({ name, built_in }) {
-    const card =
-      cards.get(name) ?? new ModelCard(signal, name, label, () => (built_in ? { days } : {}));
-    cards.set(name, card);
-    return card;
-  }
-
-  const list = new Resource(signal, async () => {
-    /** @type {{models: Model[]}} */
-    const { models } = await request("GET", "/models", { signal });
-    const due = polls++ % RESULTS_EVERY_POLLS === 0;
-    for (const model of models.filter(({ state }) => state !== "invalid")) {
-      const { result } = cardOf(model);
-      if (due || result.data?.state !== model.state) void result.load();
-    }
-    return models.sort((a, b) => Number(b.built_in) - Number(a.built_in));
-  }).poll(LIST_POLL_MS);
+export function insightsPage(signal, route) {
+  let weeks = PERIODS.find(([each]) => each === route.query.get("weeks"))?.[0] ?? DEFAULT_WEEKS;
+  const settings = loadSettings(signal);
+  /** @type {Resource<Insights>} */
+  const insights = resourceAt(signal, "/insights", () => ({ weeks }));
+  insights.poll(POLL_MS);
+  const chart = new ChartView();
+  signal.addEventListener("abort", () => chart.destroy());
+  const isResponder = session.current?.user.role === "responder";
+  const models = isResponder ? null : modelsSection(signal, settings, () => 7 * Number(weeks));
 
   /** @param {string} value */
   function setPeriod(value) {
-    days = value;
-    return cards.get("stats")?.result.load();
+    weeks = value;
+    replaceAddress("/insights", { weeks });
+    return Promise.all([insights.load(), models?.reload()]);
   }
 
   const view = () => [
     pageHead(
       "Insights",
-      "Read models, computed from the events of all incidents.",
-      h(
-        "label.row",
-        h("span.muted.small", "Period of the totals"),
-        select(PERIODS, days, setPeriod),
-      ),
+      "The incidents that you may see. Each figure links to its incidents.",
+      select(PERIODS, weeks, setPeriod, { "aria-label": "Period" }),
     ),
-    loaded(list, (models) => [
-      totalsView(cards.get("stats")?.result.data),
-      h(
-        "div.card-grid",
-        models.map((model) => cardOf(model).view(model)),
-      ),
-      models.length === 1 &&
-        banner(
-          "neutral",
-          "info",
-          "Ask your own questions.",
-          "Declare read models in a file and run ",
-          h("code", "muster apply"),
-          ". Each one appears here as a chart.",
-        ),
-    ]),
+    insights.data?.partial && indexingNotice(),
+    loaded(insights, (data) => overviewView(data, settings.data?.severities ?? [], chart)),
+    models?.view(),
   ];
   return { title: "Insights", view };
 }

@@ -7,7 +7,8 @@ import { duration, shortDay, titleOf } from "../../ui/format.js";
 /**
  * `omitted` says that the chart leaves out some of the rows.
  * @typedef {{kind: "columns" | "lines" | "bars", stacked: boolean, seconds: boolean,
- *   labels: string[], series: {name: string, values: (number | null)[]}[], omitted: boolean}} Plot
+ *   labels: string[], omitted: boolean,
+ *   series: {name: string, values: (number | null)[], color?: string}[]}} Plot
  */
 
 const SERIES_MAX = 8; // The number of colors.

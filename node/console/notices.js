@@ -1,0 +1,63 @@
+// The banners above every page: a page that waits for the user, the peer's connections, and Slack.
+
+import { announcer, isShown } from "./announcer.js";
+import { incidentPath } from "./api/client.js";
+import { session } from "./api/session.js";
+import { h } from "./ui/dom.js";
+import { plural } from "./ui/format.js";
+import { banner } from "./ui/widgets.js";
+
+/** @import { Session } from "./api/types.js" */
+
+/** @type {Record<string, string | undefined>} By the name that the peer gives the work. */
+const SLACK_WORK = {
+  channels: "new channels",
+  board: "boards",
+  notices: "messages",
+  persona: "personas",
+};
+
+function pagingNotice() {
+  const incident = announcer.paging.find((each) => !isShown(each));
+  const link = incident && h("a", { href: `#${incidentPath(incident.id)}` }, incident.title);
+  return link && banner("danger", "bell", "You are being paged:", link);
+}
+
+/** @param {Session["slack"]} slack */
+function slackNotice(slack) {
+  if (!slack?.unreachable || session.outage) return null;
+  const waiting = slack.waiting.map((name) => SLACK_WORK[name] ?? name).join(", ");
+  const detail = waiting && ` Waiting for it: ${waiting}.`;
+  return banner("warning", "message", "Slack is unreachable.", `Keep working here.${detail}`);
+}
+
+/** @param {Session["peer"]} peer */
+function connectionNotice({ name, peers, reachable, read_only }) {
+  if (session.outage) {
+    return banner(
+      "danger",
+      "alert",
+      `Cannot reach ${name}.`,
+      "This page may be out of date. It reconnects by itself and keeps what you type.",
+    );
+  }
+  if (read_only) {
+    return banner("warning", "lock", `${name} is read-only.`, "Use another peer to make changes.");
+  }
+  return (
+    reachable < peers &&
+    banner(
+      "warning",
+      "conflict",
+      `${name} is cut off from ${peers - reachable} of ${plural(peers - 1, "other peer")}.`,
+      "You can keep working. Changes on both sides merge when the peers reconnect.",
+    )
+  );
+}
+
+/** @param {Session} current */
+export const noticesView = ({ peer, slack }) => [
+  pagingNotice(),
+  connectionNotice(peer),
+  slackNotice(slack),
+];

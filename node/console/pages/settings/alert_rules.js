@@ -1,0 +1,149 @@
+// The form for alert rules.
+
+import { ApiError } from "../../api/client.js";
+import { h } from "../../ui/dom.js";
+import { icon } from "../../ui/icons.js";
+import { pickPerson } from "../../ui/picker.js";
+import { button, field, select } from "../../ui/widgets.js";
+import { checkbox, editableList, setKey, textField } from "./controls.js";
+
+/** @import { Resource } from "../../api/resource.js" */
+/** @import { Settings } from "../../api/types.js" */
+/** @import { Layout, Value } from "./editor.js" */
+
+/**
+ * Reads lines such as "team=db", and returns each name with its values. Throws an ApiError.
+ * @param {string} text
+ * @param {string} subject Names the text in an error.
+ */
+export function parseLabels(text, subject) {
+  /** @type {Map<string, string[]>} */
+  const labels = new Map();
+  for (const line of text.split("\n").filter((each) => each.trim())) {
+    const [name, ...rest] = line.split("=");
+    const [label, value] = [name.trim(), rest.join("=").trim()];
+    if (!label || rest.length === 0 || label.endsWith("!") || value.startsWith("~")) {
+      throw new ApiError(400, `${subject}: expected NAME=VALUE, not “${line.trim()}”`);
+    }
+    labels.set(label, [...(labels.get(label) ?? []), value.replace(/^"(.*)"$/, "$1")]);
+  }
+  return [...labels];
+}
+
+/**
+ * Quotes a pattern that parseLabels() would otherwise change or refuse.
+ * @param {unknown} pattern
+ */
+const patternText = (pattern) => (/^[\s~"]|\s$/.test(`${pattern}`) ? `"${pattern}"` : pattern);
+
+/** @param {Value} rule */
+function readRule({ match, ...rest }) {
+  const lines = Object.entries(match ?? {}).flatMap(([name, patterns]) =>
+    [patterns].flat().map((pattern) => `${name}=${patternText(pattern)}`),
+  );
+  return { ...rest, match: lines.join("\n") };
+}
+
+/**
+ * @param {Value} rule
+ * @param {number} index
+ */
+function writeRule({ match = "", ...rest }, index) {
+  const labels = parseLabels(match, `rule ${index + 1}`);
+  const pairs = labels.map(([name, all]) => [name, all.length > 1 ? all : all[0]]);
+  return pairs.length > 0 ? { ...rest, match: Object.fromEntries(pairs) } : rest;
+}
+
+/**
+ * @param {string} label
+ * @param {Value} rule
+ * @param {string} key
+ * @param {string[][]} options The stored value is offered too.
+ */
+function menu(label, rule, key, options) {
+  const stored = `${rule[key] ?? ""}`;
+  const known = options.find((names) => names.includes(stored));
+  const choose = (/** @type {string} */ chosen) => setKey(rule, key, chosen);
+  const all = known ? options : [...options, [stored, stored]];
+  return field(label, select(all, known?.[0] ?? stored, choose));
+}
+
+/**
+ * @param {Value} rule
+ * @param {(id: string) => string} nameOf
+ */
+function leadField(rule, nameOf) {
+  const { lead } = rule;
+  const name = lead?.schedule ? `On call for ${lead.schedule}` : lead ? nameOf(lead) : "Nobody";
+  /** @param {Event} event */
+  const onclick = (event) =>
+    pickPerson(event, {
+      label: "Lead",
+      chosen: lead ? [{ id: lead.schedule ? "" : lead, name }] : [],
+      none: "Nobody",
+      choose: (who) => who?.id !== "" && setKey(rule, "lead", who?.id),
+    });
+  return h(
+    "div.field",
+    h("span", "Lead"),
+    button([h("span.grow", name), icon("down")], {
+      class: "chooser",
+      "aria-label": `Lead: ${name}`,
+      "aria-haspopup": "dialog",
+      onclick,
+    }),
+  );
+}
+
+/**
+ * @param {Value} rule
+ * @param {Settings | null} settings
+ * @param {(id: string) => string} nameOf
+ */
+function ruleView(rule, settings, nameOf) {
+  const severities = (settings?.severities ?? []).map(({ name, label }) => [name, label]);
+  const playbooks = (settings?.playbooks ?? []).map((name) => [name, name]);
+  const kept = ["roles", "workspace"].filter((key) => rule[key]).join(" and ");
+  return h(
+    "div.stack.tight",
+    textField("Labels to match", rule, "match", {
+      rows: Math.max(2, rule.match?.split("\n").length ?? 0),
+      class: "mono",
+      placeholder: "Every alert",
+    }),
+    h(
+      "div.fields",
+      menu("Severity", rule, "severity", [["", "From the alert"], ...severities]),
+      textField("Policy to page", rule, "page"),
+      menu("Playbook", rule, "playbook", [["", "None"], ...playbooks]),
+      leadField(rule, nameOf),
+    ),
+    h(
+      "div.row.choices-row",
+      checkbox("Ignore these alerts", Boolean(rule.ignore), (on) => setKey(rule, "ignore", on)),
+      checkbox("Private channel", Boolean(rule.private), (on) => setKey(rule, "private", on)),
+    ),
+    kept && h("p.muted.small", `This rule also sets ${kept}, which saving keeps.`),
+  );
+}
+
+/**
+ * @param {Resource<Settings>} settings
+ * @param {(id: string) => string} nameOf
+ * @returns {Layout<Value[]>}
+ */
+export const alertRulesLayout = (settings, nameOf) => ({
+  section: "alerts",
+  title: "Alert rules",
+  read: (stored) => (stored.rules ?? []).map(readRule),
+  write: (rules, stored) => ({ ...stored, rules: rules.map(writeRule) }),
+  view: (rules) => [
+    h(
+      "p.muted",
+      "An alert takes the first rule that matches. Write one label on each line, such as ",
+      h("code", "service=db-*"),
+      ". Repeat a label for alternatives.",
+    ),
+    editableList("rule", rules, (rule) => ruleView(rule, settings.data, nameOf)),
+  ],
+});

@@ -1,0 +1,75 @@
+// Form controls that change one key of an object in place.
+
+import { h } from "../../ui/dom.js";
+import { icon } from "../../ui/icons.js";
+import { button, field, iconButton } from "../../ui/widgets.js";
+
+/** @import { Child, Props } from "../../ui/dom.js" */
+/** @import { Value } from "./editor.js" */
+
+/**
+ * Sets a key, or deletes it if the value is empty or false.
+ * @param {Value} object
+ * @param {string} key
+ * @param {unknown} value
+ */
+export function setKey(object, key, value) {
+  if (value || value === 0) object[key] = value;
+  else delete object[key];
+}
+
+/**
+ * @param {string} label
+ * @param {Value} object
+ * @param {string} key
+ * @param {Props} [props] With `rows`, the control is a text area.
+ */
+export function textField(label, object, key, props = {}) {
+  /** @param {{target: HTMLInputElement}} event */
+  const oninput = ({ target }) =>
+    setKey(object, key, props.type === "number" ? target.valueAsNumber : target.value);
+  const all = { value: `${object[key] ?? ""}`, oninput, autocomplete: "off", ...props };
+  return field(label, h(props.rows ? "textarea.input" : "input.input", all));
+}
+
+/**
+ * @param {string} label
+ * @param {boolean} checked
+ * @param {(checked: boolean) => unknown} change
+ */
+export function checkbox(label, checked, change) {
+  /** @param {{target: HTMLInputElement}} event */
+  const onclick = (event) => change(event.target.checked);
+  return h("label.check", h("input", { type: "checkbox", checked, onclick }), label);
+}
+
+/**
+ * A list whose items can be added and removed, and moved up if it is ordered.
+ * @param {string} noun
+ * @param {Value[]} items
+ * @param {(item: Value, index: number) => Child} view
+ * @param {{ordered?: boolean, blank?: Value}} [options]
+ */
+export function editableList(noun, items, view, { ordered = true, blank = {} } = {}) {
+  const rows = items.map((item, index) => {
+    const name = `${noun} ${index + 1}`;
+    const moveUp = () => index > 0 && items.splice(index - 1, 0, ...items.splice(index, 1));
+    return h(
+      "div.editable",
+      { role: "group", "aria-label": name },
+      ordered && h("span.position.muted", index + 1),
+      h("div.grow", view(item, index)),
+      h(
+        "div.actions",
+        ordered &&
+          iconButton("up", `Move ${name} up`, { onclick: moveUp, "aria-disabled": index === 0 }),
+        iconButton("trash", `Remove ${name}`, { onclick: () => items.splice(index, 1) }),
+      ),
+    );
+  });
+  const add = button([icon("plus"), `Add a ${noun}`], {
+    class: "compact",
+    onclick: () => items.push(structuredClone(blank)),
+  });
+  return h("div.stack.tight", rows, h("div", add));
+}

@@ -1,0 +1,181 @@
+// Edits one section of the file for `muster apply`, and notices when someone else changes it.
+
+import { asApiError, request } from "../../api/client.js";
+import { resourceAt } from "../../api/resource.js";
+import { h } from "../../ui/dom.js";
+import { draftOf } from "../../ui/draft.js";
+import { toast } from "../../ui/toasts.js";
+import { banner, button, card, formError, loaded } from "../../ui/widgets.js";
+
+/** @import { Resource } from "../../api/resource.js" */
+/** @import { StoredSection } from "../../api/types.js" */
+/** @import { Child } from "../../ui/dom.js" */
+/** @typedef {Record<string, any>} Value */
+/**
+ * @template Form
+ * @typedef {object} Layout
+ * @property {string} section
+ * @property {string} title
+ * @property {(stored: Value) => Form} read
+ * @property {(form: Form, stored: Value) => Value} write Keeps what the form does not show. Throws
+ *   an ApiError if the form is invalid.
+ * @property {(form: Form) => Child} view Its controls change the form in place.
+ */
+
+const POLL_MS = 3000;
+const ITEMS = { rules: "rule", tasks: "task", severities: "severity" };
+
+/** @type {WeakMap<object, any>} The editors' states, which last as long as their drafts. */
+const states = new WeakMap();
+
+/**
+ * Turns "alerts.rules[1].page: ..." into "Rule 2, page: ...".
+ * @param {string} message
+ */
+export function inPlainWords(message) {
+  const numbered = message
+    .replace(/^(\$\.)?(settings|alerts|playbooks|reviews)\./i, "")
+    .replace(/^\S+(?=:)/, (path) => path.replaceAll(".", ", "))
+    .replace(
+      /(rules|tasks|severities)\[(\d+)\]/gi,
+      (_, list, index) => `${Reflect.get(ITEMS, list.toLowerCase())} ${Number(index) + 1}`,
+    );
+  return numbered.charAt(0).toUpperCase() + numbered.slice(1);
+}
+
+/**
+ * @param {string} label
+ * @param {unknown} value
+ */
+const jsonDetails = (label, value) =>
+  h("details", h("summary", label), h("pre.prose.mono", JSON.stringify(value, null, 2)));
+
+/** @param {StoredSection["conflicts"][number]} rival */
+const rivalView = ({ key, set_by, value }) =>
+  banner(
+    "warning",
+    "conflict",
+    `${set_by} set ${key} on another peer at the same time.`,
+    "The form shows the value in effect. Saving drops the other one.",
+    jsonDetails("Show the other value", value),
+  );
+
+/** @template Form */
+export class SectionEditor {
+  #layout;
+  #draft;
+  /** @type {Resource<StoredSection>} */
+  #stored;
+  /** @type {string[]} */
+  #warnings = [];
+
+  /**
+   * @param {AbortSignal} signal
+   * @param {Layout<Form>} layout
+   */
+  constructor(signal, layout) {
+    this.#layout = layout;
+    this.#draft = draftOf(`settings ${layout.section}`);
+    this.#stored = resourceAt(signal, "/configuration", () => ({ section: layout.section }));
+    this.#stored.poll(POLL_MS);
+  }
+
+  /** The section with the user's edits. Throws an ApiError if they are invalid. */
+  get value() {
+    const stored = this.#stored.data;
+    return stored && this.#layout.write(this.#state(stored).form, stored.value ?? {});
+  }
+
+  view() {
+    return card(
+      this.#layout.title,
+      null,
+      loaded(this.#stored, (stored) => this.#form(stored)),
+    );
+  }
+
+  /**
+   * Returns the form and the version that it began with. An unchanged form follows the store.
+   * @param {StoredSection} stored
+   * @returns {{form: Form, version: string, clean: string}}
+   */
+  #state({ value, version }) {
+    const state = states.get(this.#draft);
+    if (state && (state.version === version || JSON.stringify(state.form) !== state.clean)) {
+      return state;
+    }
+    const form = this.#layout.read(structuredClone(value ?? {}));
+    states.set(this.#draft, { form, version, clean: JSON.stringify(form) });
+    return states.get(this.#draft);
+  }
+
+  /** @param {string} version The one to replace. */
+  async #save(version) {
+    const draft = this.#draft;
+    if (draft.busy) return;
+    Object.assign(draft, { busy: true, error: "" });
+    try {
+      const query = { if_version: version, prune: "true", message: "Saved in the console" };
+      const body = { [this.#layout.section]: this.value };
+      this.#warnings = (await request("POST", "/configuration", { query, body })).warnings;
+    } catch (caught) {
+      const { status, message } = asApiError(caught);
+      draft.error = status === 409 ? "Nothing was saved." : inPlainWords(message);
+    }
+    await this.#stored.load();
+    draft.busy = false;
+    if (draft.error) return;
+    states.delete(draft);
+    toast(`${this.#layout.title} saved.`);
+  }
+
+  #discard() {
+    states.delete(this.#draft);
+    this.#draft.error = "";
+  }
+
+  /** @param {StoredSection} stored */
+  #concurrentEdit({ value, version }) {
+    return banner(
+      "warning",
+      "conflict",
+      "Someone else has changed this since you began.",
+      jsonDetails("Show their version", value),
+      h(
+        "div.row",
+        button("Take theirs", { class: "compact", onclick: () => this.#discard() }),
+        button("Replace it with mine", { class: "compact", onclick: () => this.#save(version) }),
+      ),
+    );
+  }
+
+  /** @param {StoredSection} stored */
+  #form(stored) {
+    const { form, version, clean } = this.#state(stored);
+    const { busy, error } = this.#draft;
+    const changed = JSON.stringify(form) !== clean;
+    /** @param {Event} event */
+    const onsubmit = (event) => {
+      event.preventDefault();
+      return this.#save(version);
+    };
+    return h(
+      "form.card-body.stack",
+      { onsubmit },
+      stored.conflicts.map(rivalView),
+      this.#layout.view(form),
+      h(
+        "div.stack.tight.messages",
+        { role: "status" },
+        this.#warnings.map((text) => banner("warning", "alert", "", inPlainWords(text))),
+        version !== stored.version && !busy && this.#concurrentEdit(stored),
+      ),
+      formError(error),
+      h(
+        "div.row.end",
+        changed && button("Discard changes", { onclick: () => this.#discard() }),
+        button("Save", { type: "submit", class: changed && "primary", "aria-disabled": busy }),
+      ),
+    );
+  }
+}

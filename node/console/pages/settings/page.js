@@ -1,0 +1,65 @@
+// The settings that all peers share. Only operators see this.
+
+import { nameLookup } from "../../api/names.js";
+import { h } from "../../ui/dom.js";
+import { pageHead } from "../../ui/widgets.js";
+import { loadSettings } from "../incident/labels.js";
+import { alertRulesLayout } from "./alert_rules.js";
+import { dryRunSection } from "./dry_run.js";
+import { SectionEditor } from "./editor.js";
+import { SEVERITIES, playbooksLayout, reviewsLayout } from "./layouts.js";
+import { tokensSection } from "./tokens.js";
+
+/** @import { Child } from "../../ui/dom.js" */
+/** @import { Layout } from "./editor.js" */
+
+/**
+ * @param {AbortSignal} signal
+ * @param {Layout<any>} layout
+ */
+function editorOf(signal, layout) {
+  const editor = new SectionEditor(signal, layout);
+  return () => editor.view();
+}
+
+/** @param {AbortSignal} signal */
+function alertsTab(signal) {
+  const nameOf = nameLookup(signal);
+  const editor = new SectionEditor(signal, alertRulesLayout(loadSettings(signal), nameOf));
+  const dryRun = dryRunSection(editor, nameOf);
+  return () => [editor.view(), dryRun()];
+}
+
+/** @type {[string, string, (signal: AbortSignal) => () => Child][]} */
+const TABS = [
+  ["severities", "Severities", (signal) => editorOf(signal, SEVERITIES)],
+  [
+    "playbooks",
+    "Playbooks",
+    (signal) => editorOf(signal, playbooksLayout(loadSettings(signal), nameLookup(signal))),
+  ],
+  ["alerts", "Alert rules", alertsTab],
+  ["reviews", "Reviews", (signal) => editorOf(signal, reviewsLayout(loadSettings(signal)))],
+  ["tokens", "Tokens", tokensSection],
+];
+
+/**
+ * @param {AbortSignal} signal
+ * @param {import("../../router.js").Route} route
+ * @returns {import("../../router.js").Page}
+ */
+export function settingsPage(signal, { parts }) {
+  const [current, , open] = TABS.find(([path]) => path === parts[1]) ?? TABS[0];
+  const content = open(signal);
+  const tabs = () =>
+    TABS.map(([path, label]) => {
+      const state = { "aria-current": path === current ? "page" : null };
+      return h("a", { href: `#/settings/${path}`, ...state }, label);
+    });
+  const view = () => [
+    pageHead("Settings", "A change applies to every peer."),
+    h("nav.tabs", { "aria-label": "Settings" }, tabs()),
+    h("div.stack.settings", { key: current }, content()),
+  ];
+  return { title: "Settings", view };
+}

@@ -1,0 +1,112 @@
+// The tokens that work on every peer.
+
+import { asApiError, request } from "../../api/client.js";
+import { resourceAt } from "../../api/resource.js";
+import { ask } from "../../ui/dialog.js";
+import { h } from "../../ui/dom.js";
+import { draftOf } from "../../ui/draft.js";
+import { titleOf } from "../../ui/format.js";
+import { toast } from "../../ui/toasts.js";
+import {
+  badge,
+  banner,
+  button,
+  card,
+  field,
+  formError,
+  loaded,
+  select,
+  table,
+} from "../../ui/widgets.js";
+
+/** @import { Resource } from "../../api/resource.js" */
+/** @import { Token } from "../../api/types.js" */
+
+const POLL_MS = 5000;
+const HEADINGS = ["Name", "Role", "Granted by", "State"];
+const ROLES = [
+  ["alerts", "Alerts: only delivers alerts"],
+  ["responder", "Responder: works on incidents"],
+  ["reader", "Reader: changes nothing"],
+  ["operator", "Operator: may do everything"],
+];
+
+/** @param {string} name */
+async function revoke(name) {
+  const text = "It stops working on every peer, and its name cannot be used again.";
+  if (!(await ask({ title: `Revoke the token ${name}?`, text, yes: "Revoke" }))) return;
+  try {
+    const { gave } = await request("POST", "/tokens/revoke", { body: { name } });
+    const others = gave.length > 0 ? ` Check the tokens that it granted: ${gave.join(", ")}.` : "";
+    toast(`The token ${name} is revoked.${others}`);
+  } catch (caught) {
+    toast(asApiError(caught).message, { failed: true });
+  }
+}
+
+/** @param {string} token */
+const secretView = (token) =>
+  banner("success", "lock", "Copy it now.", "It is not shown again.", h("p.secret.mono", token));
+
+/** @param {AbortSignal} signal */
+export function tokensSection(signal) {
+  /** @type {Resource<{admins: Token[]}>} */
+  const list = resourceAt(signal, "/tokens");
+  list.poll(POLL_MS);
+  const draft = draftOf("settings token");
+  let role = ROLES[0][0];
+  let created = "";
+
+  /** @param {string} name */
+  async function grant(name) {
+    created = (await request("POST", "/tokens", { body: { name, role } })).token;
+    await list.load();
+  }
+
+  /** @param {Token} token */
+  const row = ({ name, role: granted, granted_by, state }) => ({
+    key: name,
+    cells: [
+      h("strong", name),
+      titleOf(granted),
+      granted_by,
+      state === "granted"
+        ? button("Revoke", {
+            class: "compact danger",
+            "aria-label": `Revoke ${name}`,
+            onclick: () => revoke(name).then(() => list.load()),
+          })
+        : badge("neutral", titleOf(state)),
+    ],
+  });
+
+  const form = () =>
+    h(
+      "form.card-body.stack.tight",
+      { onsubmit: draft.submit(grant) },
+      h(
+        "div.fields",
+        field("Name", h("input.input", { ...draft.input, required: true })),
+        field(
+          "Role",
+          select(ROLES, role, (value) => (role = value)),
+        ),
+      ),
+      formError(draft.error),
+      h("div", { role: "status" }, created && secretView(created)),
+      h("div.row.end", button("Create token", { type: "submit", "aria-disabled": draft.busy })),
+    );
+
+  return () => [
+    card("New token", null, form()),
+    card(
+      "Tokens",
+      null,
+      loaded(list, ({ admins }) =>
+        admins.length > 0
+          ? table("Tokens", HEADINGS, admins.map(row))
+          : h("p.card-body.muted", "No token has been granted."),
+      ),
+    ),
+  ];
+}
