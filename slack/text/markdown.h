@@ -12,7 +12,8 @@ namespace slack {
 
 [[nodiscard]] std::string markdown_to_html(std::string_view markdown);
 
-// Returns Markdown that shows the same, and that cannot affect the text that follows it.
+// Returns Markdown that shows the same, and that cannot affect the text that follows it. If that
+// cannot be written, it returns the text as a code block.
 [[nodiscard]] std::string contained_markdown(std::string_view markdown);
 
 }  // namespace slack

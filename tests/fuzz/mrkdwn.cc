@@ -1,9 +1,10 @@
-// Slack's text format, and the markup that is stored.
+// Slack's text format, the markup that is stored, and the Markdown of postmortems.
 #include "slack/outbound/mrkdwn.h"
 
 #include "slack/outbound/markup.h"
 #include "slack/text/utf8.h"
 #include "tests/fuzz/target.h"
+#include "tests/slack/text/markdown_laws.h"
 
 FUZZ_TARGET(mrkdwn) {
   const std::size_t room = 1 + fuzz::take_byte(bytes);
@@ -22,4 +23,5 @@ FUZZ_TARGET(mrkdwn) {
   const std::string edited = slack::markup_from_plain(plain, markup);
   CHECK(slack::to_markup(edited) == edited);
   CHECK(slack::to_markdown(markup, {}).find('\n') == std::string::npos);
+  CHECK(tests::broken_markdown_law(bytes).empty());
 }
