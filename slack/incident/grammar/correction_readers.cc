@@ -167,18 +167,21 @@ Match read_past_note(const Input& input, Tokens tokens) {
 
 // "impact: text", "root cause: text", "lessons learned: text"
 Match read_section(const Input& input, Tokens tokens) {
-  if (!input.from_person()) return std::nullopt;
   if (tokens.size() > 1 && is(tokens[0], "root") && is(tokens[1], "cause"))
     tokens = tokens.subspan(1);
   const std::string section = is(tokens[0], "lesson") ? "lessons" : tokens[0].key;
   if (tokens[0].literal || std::ranges::count(kPostmortemSections, section) == 0)
     return std::nullopt;
+  // From a program, "Summary: disk full" is more likely a field of a ticket.
+  if (!input.from_person() && tokens[0].raw != section) return std::nullopt;
   const Tokens rest = tokens.subspan(tokens.size() > 1 && is(tokens[1], "learned learnt") ? 2 : 1);
-  if (rest.empty() || (rest.size() == 1 && rest[0].kind == Kind::kColon)) {
-    return ask("Put the text after a colon, as in `" + section + ": TEXT`.", {Show{}, Export{}});
-  }
-  if (rest[0].kind != Kind::kColon) return std::nullopt;
-  return Reading{AddToPostmortem{section, std::string(text_of(rest.subspan(1)))}};
+  // "summary" alone asks for the incident's status.
+  if (rest.empty() ? section == "summary" : rest[0].kind != Kind::kColon) return std::nullopt;
+  if (rest.size() > 1)
+    return Reading{AddToPostmortem{section, std::string(text_of(rest.subspan(1)))}};
+  if (!input.from_person()) return std::nullopt;
+  return ask_or_add(input, {},
+                    "To add to the postmortem, give the text, as in `" + section + ": TEXT`.");
 }
 
 }  // namespace

@@ -67,7 +67,10 @@ std::optional<std::string> after_previous(std::string_view text) {
   if (skip(rest).empty()) return "";
   if (rest[0].kind == Kind::kColon) return std::string(text_of(rest.subspan(1)));
   const bool commands =
-      !verbs_called(rest[0].key).empty() || parse_ref(rest[0].key) || is(rest[0], "false");
+      is(rest[0], "summary impact root cause lesson lessons")
+          ? std::holds_alternative<AddToPostmortem>(
+                parse(text_of(rest), {.source = Source::kSlashCommand}).front())
+          : !verbs_called(rest[0].key).empty() || parse_ref(rest[0].key) || is(rest[0], "false");
   return commands ? std::optional(std::string(text_of(rest))) : std::nullopt;
 }
 

@@ -52,8 +52,9 @@ bool is_about_tasks(const Command& command) {
          std::holds_alternative<TaskAction>(command);
 }
 
-// Whether the command is a note or a status update. In a message's first line, its text takes the
-// whole message. In a later line, it runs to the next command.
+// Whether the command is a note, a status update or text for the postmortem. In a message's first
+// line, its text takes the whole message. In a later line, it runs to the next command. Text for
+// the postmortem also ends at the next section.
 bool has_long_text(const Command& command) {
   const SetIncident* set = std::get_if<SetIncident>(&command);
   const ChangeNote* change = std::get_if<ChangeNote>(&command);
@@ -161,11 +162,20 @@ class MessageReader {
     return line.body.ends_with(':') && skip(tokenize(line.body), kTaskNouns).empty();
   }
 
-  // Whether the line is "note:" or the like, which would take the text that follows it.
-  bool opens_long_text(const Line& line) const {
-    if (line.adds || !line.body.ends_with(':')) return false;
-    const std::string completed = std::string(line.body) + " text";
-    return has_long_text(read_line(completed, vocabulary_).reading.command);
+  // The line's command. For "note:" or the like, the one that it becomes with the text below it.
+  Command completed(const Line& line) const {
+    if (line.adds || !line.body.ends_with(':') || has_long_text(line.reading.command))
+      return line.reading.command;
+    return read_line(std::string(line.body) + " text", vocabulary_).reading.command;
+  }
+
+  bool starts_section(const Line& line) const {
+    return std::holds_alternative<AddToPostmortem>(completed(line));
+  }
+
+  bool ends_long_text(std::string_view next, const Line& ahead, bool in_section) const {
+    if (in_section && !ahead.bullet && starts_section(ahead)) return true;
+    return !lines_.empty() && starts_command(ahead) && !is_labeled(next);
   }
 
   // "note" or "update" may stand alone above its text.
@@ -181,14 +191,15 @@ class MessageReader {
     const Command& command = line.reading.command;
     // The text of "3:" starts on the next line.
     const bool open = line.body.ends_with(':') && !is_change(command);
-    const bool long_text = !only_adds_ && (has_long_text(command) || opens_long_text(line));
+    const bool long_text = !only_adds_ && has_long_text(completed(line));
     if (!long_text && !open && !has_task_text(command)) return;
     std::string_view last = text;
-    if (long_text && lines_.empty()) last = std::exchange(rest_, {});
+    const bool in_section = long_text && starts_section(line);
+    if (long_text && lines_.empty() && !in_section) last = std::exchange(rest_, {});
     for (std::string_view rest = rest_; !rest.empty();) {
       const std::string_view next = take_line(rest);
       const Line ahead = read_line(next, vocabulary_, /*listed=*/true);
-      if (long_text ? starts_command(ahead) && !is_labeled(next)
+      if (long_text ? ends_long_text(next, ahead, in_section)
                     : trim(next).empty() || !continues(last, next, ahead)) {
         break;
       }

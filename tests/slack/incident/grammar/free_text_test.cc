@@ -64,11 +64,41 @@ TEST(FreeTextRules, ChangeNothingForChatterOrFacts) {
     EXPECT_THAT(result_of(typed), testing::StartsWith("? add ")) << typed;
   }
   for (const char* typed :
-       {"/ir summary: card payments fail since 14:02", "/ir impact: about 1200 orders lost",
-        "/ir root cause: pool exhausted by deploy 4127", "/ir deploy 4127 failed",
-        "@Muster fyi error rate is down to 2%"}) {
+       {"/ir symptom: card payments fail since 14:02", "/ir customers: about 1200 orders lost",
+        "/ir deploy 4127 failed", "@Muster fyi error rate is down to 2%"}) {
     EXPECT_THAT(result_of(typed), testing::StartsWith("? note")) << typed;
   }
+}
+
+TEST(FreeTextRules, FillThePostmortemOnlyAfterAColon) {
+  expect_results({{"/ir summary: card payments fail since 14:02", "summary: card payments"},
+                  {"/ir Impact:1200 orders lost", "impact: 1200 orders lost"},
+                  {"/ir root cause: deploy 4127 @ann", "cause: deploy 4127 @ann"},
+                  {"@Muster Lessons learned: test the failover", "lessons: test the failover"},
+                  {"/ir impact:\n- EU\n- done 1", "impact: - EU\n- done 1"},
+                  {"/ir impcat: 1200 orders", "? impact: 1200 orders"},
+                  {"/ir causes: a deploy", "? cause: a deploy"},
+                  {"/ir impact", "? add impact"},
+                  {"/ir cause:", "? add cause"},
+                  {"/ir help impact", "help impact"},
+                  {"/ir help cause", "help "},
+                  {"/ir impact analysis for billing", "add impact analysis for billing"},
+                  {"/ir cause of the leak", "add cause of the leak"},
+                  {"/ir root cause analysis @ann", "add root cause analysis"},
+                  {"/ir pause the deploys", "add pause the deploys"},
+                  {"/ir add impact: count the orders", "add impact: count the orders"}});
+  expect_command({"impact: 1200 orders"}, AddToPostmortem{"impact", "1200 orders"});
+  expect_tasks({"Summary: disk full", "pause: the deploys", "impact", "cause of the leak"});
+}
+
+TEST(FreeTextRules, EndASectionAtTheNext) {
+  const Parsed both{AddToPostmortem{"impact", "EU\nresolved by then"},
+                    AddToPostmortem{"cause", "DNS\n- impact: none"}};
+  for (const char* text : {"impact: EU\nresolved by then\ncause: DNS\n- impact: none",
+                           "Impact:\nEU\nresolved by then\n\nRoot cause:\nDNS\n- impact: none"}) {
+    EXPECT_EQ(parse(text, tests::three_tasks(Source::kSlashCommand)), both) << text;
+  }
+  expect_command({"note: the report\nimpact: EU"}, Note{std::nullopt, "the report\nimpact: EU"});
 }
 
 TEST(FreeTextRules, AnswerQuestionsAndReportNames) {

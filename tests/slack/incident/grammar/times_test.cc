@@ -84,7 +84,9 @@ TEST(Grammar, FindsCommandsForThePreviousIncident) {
   EXPECT_EQ(after_previous(" Previous"), "");
   EXPECT_EQ(after_previous("previous incident export json"), "export json");
   EXPECT_EQ(after_previous("previous: write the report"), "write the report");
-  for (const char* text : {"previous deploy broke it", "previously done", "list previous"}) {
+  EXPECT_EQ(after_previous("previous lessons: test it"), "lessons: test it");
+  for (const char* text : {"previous deploy broke it", "previously done", "list previous",
+                           "previous cause of the leak"}) {
     EXPECT_EQ(after_previous(text), std::nullopt) << text;
   }
 }
