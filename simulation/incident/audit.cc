@@ -3,6 +3,7 @@
 #include "simulation/incident/event_checks.h"
 #include "simulation/incident/message_checks.h"
 #include "simulation/incident/people_checks.h"
+#include "simulation/incident/postmortem_checks.h"
 #include "simulation/incident/record_checks.h"
 
 namespace simulation {
@@ -19,6 +20,7 @@ std::optional<Failure> inspect_incidents(IncidentWorkload& workload,
   const IncidentEvidence evidence = workload.evidence(peers.front());
   if (auto failure = check_incident_events(evidence, coverage)) return failure;
   if (auto failure = check_incident_records(evidence, coverage)) return failure;
+  if (auto failure = check_postmortems(evidence, coverage)) return failure;
   if (auto failure = check_incident_messages(evidence, coverage)) return failure;
   if (auto failure = check_people(evidence)) return failure;
   for (std::size_t i = 1; i < peers.size(); ++i) {

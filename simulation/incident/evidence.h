@@ -55,7 +55,8 @@ struct NoticePost {
   std::string document{};
   std::vector<std::uint64_t> notices{};
   crdt::Dot intent{};
-  crdt::VersionVector known{};
+  crdt::VersionVector known{};           // Of the notice record.
+  crdt::VersionVector incident_known{};  // Of the incident.
 };
 
 // A call that an injected fault refused with an error code.

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <array>
 
+#include "crdt/document/path.h"
 #include "simulation/check/boards.h"
 #include "simulation/incident/notice_tally.h"
 #include "simulation/plan/incidents.h"
+#include "slack/feature/field_write.h"
 #include "slack/incident/model/incident.h"
 #include "slack/incident/model/messages.h"
 #include "slack/incident/model/tasks.h"
@@ -15,9 +17,10 @@ namespace simulation {
 namespace {
 
 constexpr std::array kNoticeKindNames{"channel notices", "assignment DMs", "replacement DMs",
-                                      "conflict DMs"};
+                                      "conflict DMs", "section DMs"};
 constexpr std::array kNoticeKindMarks{Mark::kChannelNoticeSeen, Mark::kAssigneeNotified,
-                                      Mark::kReplacementReported, Mark::kConflictReported};
+                                      Mark::kReplacementReported, Mark::kConflictReported,
+                                      Mark::kSectionConflictReported};
 
 class MessageChecker {
  public:
@@ -147,6 +150,27 @@ class MessageChecker {
     });
   }
 
+  // Whether the task's reminder was posted without an edit that arrived late, and stays valid.
+  [[nodiscard]] bool was_reminded_before_edit(const StoredIncident& stored,
+                                              const slack::incident::Task& task) const {
+    const crdt::Leaf* edit = task.text.shown;
+    if (edit == nullptr || edit->rank == crdt::kLowestRank) return false;
+    std::chrono::seconds others = task.core.created;
+    crdt::for_each_below(stored.document, "t/" + std::string(task.id),
+                         [&](const auto&, auto leaves, auto) {
+                           for (const crdt::Leaf& leaf : leaves) {
+                             if (leaf.stamp.request == edit->stamp.request) continue;
+                             others = std::max(others, slack::second_of(leaf.rank));
+                           }
+                         });
+    return slack::second_of(edit->rank) <= others &&
+           std::ranges::any_of(evidence_.posts, [&](const NoticePost& post) {
+             return post.id.starts_with("reminder-") && post.to == stored.channel &&
+                    kRunBegins + post.sent >= crdt::WallTime(others) &&
+                    !post.incident_known.covers(edit->dot) && is_shown(post);
+           });
+  }
+
   void check_reminders(const StoredIncident& stored, const slack::incident::Incident& incident) {
     const std::vector<ShownLine> lines = lines_shown(evidence_, stored.channel, "reminder-");
     const auto expect = [&](const std::string& text, crdt::WallTime since) {
@@ -163,11 +187,7 @@ class MessageChecker {
     const slack::incident::TaskList list = slack::incident::read_tasks(stored.document);
     for (const slack::incident::Task& task : list.tasks) {
       if (!task.open(slack::incident::StatusSet::standard())) continue;
-      // A delayed request can be dated before the task that it edits. It causes no new reminder.
-      const crdt::WallTime edited = task.text.time();  // The epoch for the original text.
-      const bool backdated =
-          edited > crdt::WallTime() && edited < crdt::WallTime(task.core.created);
-      const bool any_text = task.text.in_conflict() || backdated;
+      const bool any_text = task.text.in_conflict() || was_reminded_before_edit(stored, task);
       expect(any_text ? "No change for" : "* " + task.markup(), task.last_changed);
     }
   }

@@ -8,7 +8,8 @@
 // - A duplicate, if its sender lacked the first sender's intent during a fault or within 40 s of
 //   one, or if Slack refused the search after a post with an unknown result.
 // - A missing reminder that only one owner knew, if that owner found another's in the channel.
-// - A reminder with a task's previous text, if the edit was signed before the task was added.
+// - A reminder with a task's previous text, if its sender lacked the edit, and the edit was signed
+//   no later than another change to the task. Such an edit does not make a new reminder due.
 // - A DM or channel that Slack refused, and lines that a full digest leaves out.
 // - Counts and reminders of a merged incident, or of one that lost the only copy of a change. If
 //   the notice record was lost, an extra or outdated summary may remain.

@@ -7,6 +7,7 @@
 
 #include "simulation/check/boards.h"
 #include "simulation/plan/incidents.h"
+#include "slack/incident/model/postmortem_parts.h"
 #include "slack/json/json_reader.h"
 
 namespace simulation {
@@ -17,7 +18,8 @@ using NoticeCounts = std::map<NoticeKey, std::size_t>;
 bool is_told_to_channel(std::string_view event) {
   if (event == "incident.declared_elsewhere" || event.ends_with("_corrected")) return false;
   return event.starts_with("incident.") || event.starts_with("update.") ||
-         event == "task.finished" || event == "task.reopened" || event == "playbook.applied";
+         event == "task.finished" || event == "task.reopened" || event == "playbook.applied" ||
+         event == "postmortem.state_changed";
 }
 
 NoticeCounts notices_for(const slack::incident::Activity& activity, const std::string& channel) {
@@ -83,6 +85,24 @@ void count_direct_messages(const IncidentEvidence& evidence, const std::string& 
   tally[{NoticeKind::kConflict, user, channel}].most = std::numeric_limits<std::size_t>::max();
 }
 
+// The author of a section's latest version is asked to combine the versions.
+void tally_section_conflicts(const IncidentEvidence& evidence, const StoredIncident& incident,
+                             std::map<NoticeKey, NoticeCount>& tally) {
+  for (const std::string_view section : slack::incident::sections_in_conflict(incident.document)) {
+    const auto versions = slack::incident::section_versions(incident.document, section);
+    const std::string& author = versions.back()->stamp.author;
+    const std::string link = '/' + incident.id().name() + "/postmortem|";
+    const std::string what = "edited the " + std::string(section);
+    const bool asked =
+        std::ranges::any_of(lines_shown(evidence, author, "notice-"), [&](const ShownLine& line) {
+          return has_text(line.text, what) && has_text(line.text, link);
+        });
+    NoticeCount& count = tally[{NoticeKind::kSection, author, incident.channel}];
+    count.most = ++count.least;
+    count.seen += asked ? 1 : 0;
+  }
+}
+
 }  // namespace
 
 std::map<NoticeKey, NoticeCount> tally_notices(const IncidentEvidence& evidence,
@@ -91,6 +111,7 @@ std::map<NoticeKey, NoticeCount> tally_notices(const IncidentEvidence& evidence,
   std::map<NoticeKey, NoticeCount> tally;
   for (const StoredIncident* incident : series) {
     expect_activities(*incident, tally);
+    tally_section_conflicts(evidence, *incident, tally);
     for (const auto& conflict : slack::incident::find_conflicts(incident->document)) {
       for (const crdt::Leaf* rival : conflict.field.rivals) {
         ++tally[{NoticeKind::kConflict, rival->stamp.author, channel}].least;

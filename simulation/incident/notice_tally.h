@@ -15,6 +15,7 @@ enum class NoticeKind {
   kAppointment,  // A DM about a task or a role.
   kReplacement,  // A DM about a value that another user replaced soon after.
   kConflict,     // A DM about a value that lost to a concurrent one.
+  kSection,      // A DM about a section of the postmortem that has several versions.
 };
 
 // Notices with the same key cannot be told apart.
@@ -22,7 +23,7 @@ struct NoticeKey {
   NoticeKind kind = NoticeKind::kChange;
   std::string to;       // A channel or a user.
   std::string channel;  // Of the incident.
-  std::string actor{};  // Empty for a replacement or a conflict.
+  std::string actor{};  // Set only for a change or an appointment.
 
   auto operator<=>(const NoticeKey&) const = default;
 };

@@ -221,6 +221,8 @@ void IncidentWorkload::note_call(NodeIndex from, const node::ApiCall& call, bool
     post.notices = slack::incident::read_notice_record(*document).intents.at(post.id).notice_ids();
     post.intent = intent->dot;
     post.known = document->context();
+    if (const auto incident = stored_document(cluster_.store(from), key))
+      post.incident_known = incident->context();
     break;
   }
   observed_.posts.push_back(std::move(post));

@@ -13,6 +13,8 @@ constexpr Duration kIncidentStepEvery = 2s;
 constexpr Duration kIncidentStepsBegin = 2s;   // After the settings have been stored.
 constexpr std::uint64_t kCreatedChannels = 2;  // The first ones that the app creates get steps.
 
+constexpr Duration kSectionBurstEvery = 20s;
+
 constexpr std::string_view kTaskUpdates =
     "task.edited task.status_changed task.reopened task.assigned task.unassigned";
 constexpr std::string_view kDeclaration =
@@ -23,6 +25,8 @@ constexpr std::string_view kPhaseChanges =
 constexpr std::string_view kResolution =
     "incident.resolved followup.created incident.resolution_corrected";
 constexpr IncidentVerb kUndo{"undo", ""};
+constexpr IncidentVerb kImpact{"impact: users saw {key}", "postmortem.edited", 0};
+constexpr IncidentVerb kCause{"cause: a fault in {key}", "postmortem.edited", 0};
 
 constexpr IncidentVerb kIncidentVerbs[] = {
     {"{task} !red {user}", kTaskUpdates, 3},
@@ -79,6 +83,8 @@ constexpr IncidentVerb kIncidentVerbs[] = {
     {"press-dm Drop", "task.unassigned"},
     {"pin {task}", "message.pinned", 2},
     {"unpin {task}", "message.unpinned"},
+    kImpact,
+    kCause,
 };
 
 class Responders {
@@ -90,26 +96,51 @@ class Responders {
   std::vector<Command> draw() {
     for (Time at = kIncidentStepsBegin; at < options_.length;
          at += dice_.exponential(kIncidentStepEvery)) {
-      const std::string channel = dice_.chance(1, 6)
-                                      ? "CNEW" + std::to_string(1 + dice_.below(kCreatedChannels))
-                                      : incident_channel(dice_.below(options_.incidents));
+      const std::string channel = draw_channel();
       const IncidentVerb& verb = *dice_.pick(verbs_);
       const std::uint64_t task = 1 + dice_.below(std::clamp<std::uint64_t>(added_[channel], 1, 4));
       add(at, channel, verb, task);
       if (verb.pattern == "reopen" && dice_.chance(2, 3)) {
-        const std::string user = steps_.back().user;
-        add(at += dice_.between(1s, 3s), channel, kUndo, task);
-        steps_.back().user = user;
+        at = undo_last();
         continue;
       }
       // A second user changes the same thing at almost the same time.
       if (dice_.chance(1, 6)) add(at += dice_.between(0ms, 20ms), channel, verb, task);
     }
+    for (Time at = kIncidentStepsBegin + dice_.exponential(kSectionBurstEvery);
+         at < options_.length; at += dice_.exponential(kSectionBurstEvery)) {
+      add_section_burst(at);
+    }
     std::erase_if(steps_, [&](const Command& step) { return step.at >= options_.length; });
+    std::ranges::stable_sort(steps_, {}, &Command::at);
     return std::move(steps_);
   }
 
  private:
+  std::string draw_channel() {
+    return dice_.chance(1, 6) ? "CNEW" + std::to_string(1 + dice_.below(kCreatedChannels))
+                              : incident_channel(dice_.below(options_.incidents));
+  }
+
+  // The user of the last step undoes it. Returns when.
+  Time undo_last() {
+    const Command last = steps_.back();
+    add(last.at + dice_.between(1s, 3s), last.channel, kUndo, 1);
+    steps_.back().user = last.user;
+    return steps_.back().at;
+  }
+
+  // Several users write one section, often before their peers have heard from each other.
+  void add_section_burst(Time at) {
+    const std::string channel = draw_channel();
+    const IncidentVerb& verb = dice_.chance(2, 3) ? kImpact : kCause;
+    for (std::uint64_t left = dice_.between(2, 5); left > 0; --left) {
+      add(at, channel, verb, 1);
+      if (dice_.chance(1, 6)) undo_last();
+      at += dice_.between(0us, dice_.pick(std::vector<Duration>{5ms, 5ms, 2s, 10s}));
+    }
+  }
+
   void add(Time at, const std::string& channel, const IncidentVerb& verb, std::uint64_t task) {
     Command step{at, steps_.size() + 1, responder(dice_.below(kResponders)), channel};
     step.text = verb.pattern;
@@ -185,6 +216,13 @@ const IncidentVerb& verb_of_step(const Command& step) {
   static constexpr IncidentVerb kHandwritten{};
   const bool numbered = !text.empty() && text.front() >= '1' && text.front() <= '9';
   return best->prefix().empty() && !numbered ? kHandwritten : *best;
+}
+
+std::optional<SectionParagraph> paragraph_of_step(const Command& step) {
+  if (verb_of_step(step).events != kImpact.events) return std::nullopt;
+  const std::size_t begin = step.text.find(' ') + 1;
+  const std::size_t colon = step.text.find(": ");
+  return SectionParagraph{step.text.substr(begin, colon - begin), step.text.substr(colon + 2)};
 }
 
 std::string responder(std::uint64_t index) { return "UI" + std::to_string(index + 1); }

@@ -10,6 +10,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -36,8 +37,8 @@ void focus_on_incidents(Options& options);
 struct IncidentVerb {
   // {key} is unique to the step, {task} is a task number and {user} is a mention.
   std::string_view pattern;
-  std::string_view events;  // The names of the events that it may cause. Empty allows any.
-  std::uint64_t weight = 1;
+  std::string_view events;   // The names of the events that it may cause. Empty allows any.
+  std::uint64_t weight = 1;  // 0 for the verbs of the postmortem, which are drawn in bursts.
 
   // The text that every step of this verb starts with.
   [[nodiscard]] std::string_view prefix() const { return pattern.substr(0, pattern.find('{')); }
@@ -45,6 +46,13 @@ struct IncidentVerb {
 [[nodiscard]] std::span<const IncidentVerb> incident_verbs();
 // Returns the verb with the longest matching prefix.
 [[nodiscard]] const IncidentVerb& verb_of_step(const Command& step);
+
+struct SectionParagraph {
+  std::string section;
+  std::string text;
+};
+// Returns what the step adds to a postmortem, if anything.
+[[nodiscard]] std::optional<SectionParagraph> paragraph_of_step(const Command& step);
 
 // "UI1" and "CI1" for index 0.
 [[nodiscard]] std::string responder(std::uint64_t index);

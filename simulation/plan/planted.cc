@@ -237,6 +237,12 @@ constexpr std::array kBugs{
                "undoing a reopening resolves the incident at the time of the undo",
                "",
                {.incidents = 2}},
+    PlantedBug{Bug::kPostmortemVersionDropped,
+               "postmortem-version-dropped",
+               "slack",
+               "adding to a section with several versions keeps only the latest of them",
+               "",
+               {.incidents = 2}},
     // node/
     PlantedBug{Bug::kIdPerStore, "id-per-store", "node",
                "Riak kv679: a replica id belongs to a store instead of a process, so dots are "

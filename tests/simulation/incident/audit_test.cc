@@ -12,6 +12,7 @@
 #include "simulation/incident/message_checks.h"
 #include "simulation/incident/notice_tally.h"
 #include "simulation/incident/people_checks.h"
+#include "simulation/incident/postmortem_checks.h"
 #include "simulation/incident/record_checks.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/run/run.h"
@@ -127,6 +128,99 @@ options nodes=2 incidents=1 length_us=30000000
             "an incident follows a resolved one in its channel");
   EXPECT_EQ(violated_without(EventType::kResolutionCorrected),
             "undoing a reopening restores the time of the resolution");
+}
+
+TEST(PostmortemChecks, FindALostParagraphUnlessItWasUndoneOrItsDiskWasLost) {
+  const PlayedIncidents played = play_incidents(R"(
+options nodes=2 incidents=1 length_us=30000000
+0:05.000000 incident user=UI1 channel=CI1 to=a text=/ir declare Outage k1x
+0:08.000000 incident user=UI1 channel=CI1 to=a text=/ir impact: users saw k2x
+0:11.000000 incident user=UI1 channel=CI1 to=b text=/ir undo
+0:14.000000 incident user=UI2 channel=CI1 to=a text=/ir impact: users saw k4x
+0:14.000000 incident user=UI2 channel=CI1 to=b text=/ir impact: users saw k5x
+)");
+  ASSERT_EQ(played.failure.value_or(Failure{}).detail, "");
+  IncidentEvidence evidence = played.evidence;
+  Coverage coverage;
+  const auto violated = [&] {
+    return check_postmortems(evidence, coverage).value_or(Failure{}).property;
+  };
+  EXPECT_EQ(violated(), "");
+  EXPECT_EQ(coverage.count(Mark::kParagraphInConflict), 2U);
+
+  std::erase_if(evidence.messages.at("UI2"), [](const ChannelMessage& message) {
+    return has_text(message.blocks, "Please combine them");
+  });
+  EXPECT_EQ(check_incident_messages(evidence, coverage).value_or(Failure{}).property,
+            "every notice is delivered");
+
+  StoredIncident& incident = evidence.incidents.front();
+  crdt::Edit edit(incident.document, {77}, {}, {1});
+  edit.write("i/postmortem/impact", "users saw k4x");
+  edit.write("i/postmortem/cause", "users saw k5x");
+  std::ignore = incident.document.apply(edit.finish());
+  EXPECT_EQ(violated(), "a postmortem keeps every paragraph");
+  evidence.lost_documents.insert(incident.key);
+  EXPECT_EQ(violated(), "");
+}
+
+// The two handlings of the last request have different texts.
+TEST(Postmortem, KeepsBothSidesOfAPartitionAfterARequestThatEachHandled) {
+  const Plan plan = parse_plan(R"(
+options nodes=2 incidents=1 length_us=60000000
+0:05.000000 incident user=UI1 channel=CI1 to=a text=/ir declare Outage k1x
+0:10.000000 fault partition for=0:30.000000 nodes=a
+0:12.000000 incident user=UI1 channel=CI1 to=a text=/ir impact: users saw k2x
+0:12.000000 incident user=UI2 channel=CI1 to=b text=/ir impact: users saw k3x
+0:20.000000 incident user=UI3 channel=CI1 to=a doubles=b@0:01.000000 text=/ir impact: users saw k4x
+)")
+                        .value();
+  const Report report = run(plan, {});
+  EXPECT_EQ(report.failure.value_or(Failure{}).detail, "");
+  EXPECT_GT(report.coverage.count(Mark::kIncidentHandledTwice), 0U);
+}
+
+TEST(Postmortem, KeepsTheParagraphsOfBothIncidentsOfAMerge) {
+  const Plan plan = parse_plan(R"(
+options nodes=3 incidents=1 length_us=90000000
+0:05.000000 fault partition for=1:10.000000 nodes=c
+0:30.000000 incident user=UI1 channel=CI1 to=a text=/ir declare --new Outage k1x
+0:50.000000 incident user=UI2 channel=CNEW1 to=c text=/ir sev 2
+0:53.000000 incident user=UI2 channel=CNEW1 to=c text=/ir cause: a fault in k3x
+0:56.000000 incident user=UI1 channel=CNEW1 to=a text=/ir cause: a fault in k4x
+)")
+                        .value();
+  const Report report = run(plan, {});
+  EXPECT_EQ(report.failure.value_or(Failure{}).detail, "");
+  EXPECT_GT(report.coverage.count(Mark::kIncidentMerged), 0U);
+}
+
+// The peers are down when the edit is signed. It is delivered again only after the reminder.
+TEST(IncidentReminder, MayHaveTheOldTextOnlyIfItsSenderLackedTheEdit) {
+  const auto stop_until_retry = [](Cluster& cluster, Scheduler& scheduler) {
+    for (const NodeIndex node : {0U, 1U}) {
+      scheduler.at(12s, [&cluster, node] { cluster.crash(node, Death::kProcess); });
+      scheduler.at(30s, [&cluster, node] { cluster.start(node); });
+    }
+  };
+  const std::string plan = R"(
+options nodes=2 incidents=1 length_us=120000000
+0:04.000000 incident user=UI1 channel=CI1 to=a text=/ir add job k1x
+0:08.000000 incident user=UI1 channel=CI1 to=a text=/ir declare Outage k2x
+0:16.000000 incident user=UI2 channel=CI1 to=a doubles=a@1:20.000000 text=/ir 1: text k3x
+0:18.000000 incident user=UI1 channel=CI1 to=a doubles=a@0:30.000000 text=/ir 1 !green
+)";
+  PlayedIncidents played = play_incidents(plan, stop_until_retry);
+  EXPECT_EQ(played.failure.value_or(Failure{}).detail, "");
+  IncidentEvidence& evidence = played.evidence;
+  const std::vector<ShownLine> lines = lines_shown(evidence, "CI1", "reminder-");
+  EXPECT_TRUE(
+      std::ranges::any_of(lines, [](const auto& line) { return has_text(line.text, "job k1x"); }));
+  for (NoticePost& post : evidence.posts)
+    post.incident_known = evidence.incidents.front().document.context();
+  Coverage coverage;
+  EXPECT_EQ(check_incident_messages(evidence, coverage).value_or(Failure{}).property,
+            "every reminder is delivered");
 }
 
 TEST_F(IncidentChecks, FindAWrongMissingOrRewrittenName) {

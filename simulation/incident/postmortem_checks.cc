@@ -1,0 +1,55 @@
+#include "simulation/incident/postmortem_checks.h"
+
+#include <algorithm>
+
+#include "simulation/incident/notice_tally.h"
+#include "simulation/plan/incidents.h"
+#include "slack/incident/model/postmortem_parts.h"
+
+namespace simulation {
+namespace {
+
+// Returns the incident that users see in place of `first`, or null if data was lost on the way.
+const StoredIncident* remaining_incident(const IncidentEvidence& evidence,
+                                         const StoredIncident& first) {
+  const StoredIncident* at = &first;
+  for (std::set<std::string> seen; !evidence.lost_documents.contains(at->key);) {
+    const auto next = at->state().merged_into;
+    if (!next || !seen.insert(at->key).second) return at;
+    const auto found = std::ranges::find(evidence.incidents, *next, &StoredIncident::id);
+    if (found == evidence.incidents.end()) return at;
+    at = &*found;
+  }
+  return nullptr;
+}
+
+}  // namespace
+
+std::optional<Failure> check_postmortems(const IncidentEvidence& evidence, Coverage& coverage) {
+  std::set<crdt::RequestId> undone;
+  for (const StoredIncident& incident : evidence.incidents) {
+    for (const auto& activity : incident.handlings) undone.insert(activity.undoes);
+  }
+  for (const StoredIncident& incident : evidence.incidents) {
+    const StoredIncident* remaining = remaining_incident(evidence, incident);
+    if (remaining == nullptr) continue;
+    for (const auto& activity : incident.handlings) {
+      const Command& step = evidence.requests.at(activity.request).step;
+      const auto paragraph = paragraph_of_step(step);
+      if (!paragraph || undone.contains(activity.request)) continue;
+      const crdt::Document& document = remaining->document;
+      const std::string shown = slack::incident::section_markup(document, paragraph->section);
+      if (!has_text("\n\n" + shown + "\n\n", "\n\n" + paragraph->text + "\n\n")) {
+        // A merge may still be under way.
+        return Failure{incident.merged ? "liveness" : "safety",
+                       "a postmortem keeps every paragraph",
+                       remaining->key + " lacks " + words_of_incident_step(step)};
+      }
+      const auto versions = slack::incident::section_versions(document, paragraph->section);
+      coverage.reach(versions.size() > 1 ? Mark::kParagraphInConflict : Mark::kParagraphKept);
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace simulation
