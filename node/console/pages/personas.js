@@ -1,6 +1,7 @@
 // Users' persona pairs, with their consent, queue and last error.
 
 import { apiUrl } from "../api/client.js";
+import { nameLookup } from "../api/names.js";
 import { resourceAt } from "../api/resource.js";
 import { h } from "../ui/dom.js";
 import { icon } from "../ui/icons.js";
@@ -86,11 +87,7 @@ function userView(user) {
     { key: `${user.team}/${user.user}` },
     h(
       "div.card-head",
-      h(
-        "h2",
-        { title: `${user.team}/${user.user}` },
-        person({ id: user.user, name: user.name || user.user }),
-      ),
+      h("h2", { title: `${user.team}/${user.user}` }, person({ id: user.user, name: user.name })),
       badgeOf(user.queue),
       badgeOf(user.state),
     ),
@@ -127,6 +124,7 @@ export function personasPage(signal) {
   /** @type {Resource<{users: PersonaUser[], next: string}>} */
   const list = resourceAt(signal, "/personas", () => ({ after: pager.after }));
   list.poll(POLL_MS);
+  const nameOf = nameLookup(signal);
   let search = "";
   let filter = "";
 
@@ -144,7 +142,8 @@ export function personasPage(signal) {
       );
     }
     const words = search.trim().toLowerCase();
-    const shown = users.filter(
+    const named = users.map((user) => ({ ...user, name: user.name || nameOf(user.user) }));
+    const shown = named.filter(
       (user) => passes(user, filter) && `${user.name} ${user.user}`.toLowerCase().includes(words),
     );
     return [

@@ -45,7 +45,7 @@ function choiceList(choices, close, focusChosen = true) {
 }
 
 /**
- * @param {Event} event The click on the button.
+ * @param {Pick<Event, "currentTarget">} event The click on the button.
  * @param {string} label
  * @param {(close: () => void) => Child} view
  */
@@ -69,7 +69,7 @@ function openBeside(event, label, view) {
 }
 
 /**
- * @param {Event} event The click on the button.
+ * @param {Pick<Event, "currentTarget">} event The click on the button.
  * @param {string} label
  * @param {Choice[]} choices
  */

@@ -9,6 +9,7 @@ import { pick, pickPerson } from "../../ui/picker.js";
 import { button, card, person } from "../../ui/widgets.js";
 import { editTime, pickMark } from "./corrections.js";
 import { MARK_NAMES, phaseLabel, severityBadge } from "./labels.js";
+import { pageButton } from "./pages.js";
 
 /** @import { Incident, Person } from "../../api/types.js" */
 /** @import { Child } from "../../ui/dom.js" */
@@ -165,7 +166,7 @@ export function detailsView(store, incident) {
     "div.details",
     card(
       "Details",
-      store.editable && addRoleButton(store),
+      store.editable && [incident.state === "open" && pageButton(store), addRoleButton(store)],
       h(
         "dl.properties",
         mainProperties(store, incident),

@@ -1,10 +1,46 @@
-// The pages of an incident: those that wait for an answer, or else the latest answer.
+// The pages of an incident: starting one, those that wait for an answer, and the latest answer.
 
+import { asApiError, request } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
+import { icon } from "../../ui/icons.js";
+import { pick } from "../../ui/picker.js";
+import { toast } from "../../ui/toasts.js";
 import { banner, button, timeAgo } from "../../ui/widgets.js";
 
 /** @import { Incident } from "../../api/types.js" */
 /** @import { IncidentStore } from "./store.js" */
+
+/** Returns the names of the policies and schedules, each with its label. */
+async function loadTargets() {
+  /** @type {Record<string, {name: string}[]>[]} */
+  const [{ policies }, { schedules }] = await Promise.all(
+    ["/policies", "/schedules"].map((path) => request("GET", path)),
+  );
+  return new Map([
+    ...schedules.map(({ name }) => /** @type {const} */ ([name, `On call for ${name}`])),
+    ...policies.map(({ name }) => /** @type {const} */ ([name, `The policy ${name}`])),
+  ]);
+}
+
+/** @param {IncidentStore} store */
+export function pageButton(store) {
+  /** @param {Event} event */
+  const onclick = async ({ currentTarget }) => {
+    try {
+      const choices = [...(await loadTargets())].map(([key, label]) => ({
+        key,
+        label,
+        choose: () => store.attempt("POST", "/commands", { text: `page ${key}` }),
+      }));
+      if (choices.length > 0) pick({ currentTarget }, "Whom to page", choices);
+      else toast("There is no escalation policy or schedule yet.");
+    } catch (caught) {
+      toast(asApiError(caught).message, { failed: true });
+    }
+  };
+  const look = { class: "quiet compact", "aria-haspopup": "dialog" };
+  return button([icon("bell"), "Page"], { ...look, onclick });
+}
 
 /**
  * @param {IncidentStore} store

@@ -53,7 +53,7 @@ function figureTable(name, headings, rows) {
  * @param {Query} filters
  */
 function spreadView({ incidents, median_seconds: median, p90_seconds: p90 }, filters) {
-  if (median === null || p90 === null) return ["–", h("p.muted", "No incident yet")];
+  if (median === null || p90 === null) return ["–", h("p.muted", "Nothing to measure yet")];
   return [
     link(duration(median), filters),
     h("p.muted", `Median of ${plural(incidents, "incident")}; 90% within ${duration(p90)}`),
