@@ -119,7 +119,7 @@ add_test(NAME api.openapi COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/replica/api/o
 set_tests_properties(api.openapi PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
 
 # The web console in Chromium, against the demo's three peers.
-foreach(name story editing markup demo paging)
+foreach(name story editing markup demo paging outage review oidc)
   add_test(NAME browser.${name}
            COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/browser/run.sh ${name}_test $<TARGET_FILE:muster>)
   set_tests_properties(browser.${name} PROPERTIES LABELS slow TIMEOUT 1200 COST 200

@@ -1,6 +1,5 @@
 // Editing in the console, also while others edit and while the connection fails.
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { after, before, test } from "node:test";
 import { World } from "./support/browser.mjs";
@@ -53,9 +52,6 @@ test("an incident is declared, worked on, resolved and found again", async () =>
     tasks.map(({ text, status, assignees }) => [text, status, assignees.map(({ id }) => id)]),
     [["Add two replicas", "done", ["@operator"]]],
   );
-  const download = tab.page.waitForEvent("download");
-  await tab.role("link", "Postmortem").click();
-  assert.match(await readFile(await (await download).path(), "utf8"), /Add two replicas/);
 
   await tab.go("/incidents?state=open");
   await tab.sees("No incidents match");
@@ -176,11 +172,13 @@ test("with 40 tasks, the status, its form and Acknowledge need no scrolling", as
     await demo.api(1, "POST", `${path}/commands`, { text });
   }
   await demo.api(1, "POST", `${path}/updates`, { text: "We are rolling back.\n".repeat(30) });
+  await demo.type("slack down");
   for (const viewport of [
     { width: 1280, height: 720 },
     { width: 390, height: 750 },
   ]) {
     const user = await world.openAsOperator(1, path, { viewport });
+    await user.sees("Slack is unreachable.");
     const wanted = [
       user.page.locator(".facts .phase"),
       user.role("button", "Acknowledge"),
@@ -199,6 +197,7 @@ test("with 40 tasks, the status, its form and Acknowledge need no scrolling", as
     await user.page.close();
   }
   await demo.api(1, "POST", `${path}/commands`, { text: "ack" });
+  await demo.type("slack up");
 });
 
 test("times, notes and the kind of an incident are corrected", async () => {

@@ -16,6 +16,8 @@ let world, demo, tab, incident, alerted;
 async function writeMarkupEverywhere() {
   await demo.admin(1, "POST", "/apply", {
     settings: { severities: [{ name: "1", label: "<b>one</b>" }] },
+    playbooks: { marked: { tasks: [marked("preset")] } },
+    alerts: { rules: [{ match: { team: TAG }, playbook: "marked" }] },
     models: {
       daily: {
         description: marked("model"),
@@ -36,6 +38,10 @@ async function writeMarkupEverywhere() {
   await demo.api(1, "POST", `${incident}/tasks`, { text: "disputed" });
   await demo.api(1, "POST", `${incident}/updates`, { text: `${marked("update")} ${ADDRESS}.` });
   await demo.api(1, "POST", `${incident}/timeline`, { text: marked("note") });
+  await demo.api(1, "PATCH", `${incident}/tasks/1`, { assign: ["me"], due: "2026-01-05" });
+  await demo.api(1, "PATCH", `${incident}/postmortem`, {
+    summary: `${marked("section")} ![picture](${ADDRESS})\n\n${TAG}\n\n| a |\n| - |\n| ${TAG} |`,
+  });
   alerted = await demo.fire(
     { alertname: `label ${TAG}` },
     {
@@ -137,8 +143,36 @@ test("incident of an alert, and its history", async () => {
   await checkPage();
 });
 
+test("postmortem", async () => {
+  await tab.go(`${incident}/postmortem`);
+  await tab.sees(`section ${TAG}`, "Summary");
+  await tab.role("cell", TAG).waitFor();
+  assert.equal(await tab.role("link", "picture").getAttribute("href"), ADDRESS);
+  await tab.press("Choose entries");
+  await tab.press("Write the cause");
+  await checkPage();
+  await tab.press("Cancel");
+});
+
+for (const [path, text] of [
+  ["/incidents?q=note%20onerror=alert(1)", `note ${TAG}`],
+  ["/tasks", `task ${TAG}`],
+  ["/settings/severities", "The most severe comes first."],
+  ["/settings/playbooks", "Runs by itself at"],
+  ["/settings/alerts", "Labels to match"],
+  ["/settings/reviews", "<b>one</b>"],
+  ["/settings/tokens", "No token has been granted."],
+]) {
+  test(path, async () => {
+    await tab.go(path);
+    await tab.sees(text);
+    await checkPage();
+  });
+}
+
 test("insights", async () => {
   await tab.go("/insights");
+  await tab.sees(`label ${TAG}`, "Noisiest alerts");
   await tab.sees(marked("model"));
   await tab.role("region", "Daily").locator("canvas[width]").waitFor();
   await tab.role("region", "Incidents by severity").getByRole("button", { name: "Table" }).click();

@@ -24,12 +24,11 @@ before(async () => {
   twilio = await listen((request, body) => void texts.push(new URLSearchParams(body)));
   const auth_token_file = join(ntfy.folder, "twilio-token");
   writeFileSync(auth_token_file, TWILIO_TOKEN, { mode: 0o600 });
-  const { url, passwordFile: password_file } = mailpit;
   world = await World.start({
     paging: {
       public_url: PUBLIC_URL,
       ntfy: { url: ntfy.url },
-      email: { url, from: "muster@example.com", user: "muster", password_file },
+      email: mailpit.settings,
       twilio: { url: twilio.url, account_sid: "AC1", from: "+15005550006", auth_token_file },
     },
   });
@@ -140,9 +139,7 @@ test("ical.js reads the same shifts from the feed as the API lists", async () =>
 });
 
 test("a peer that joins can page with the providers of the first", async (t) => {
-  const { url, passwordFile: password_file } = mailpit;
-  const email = { url, from: "muster@example.com", user: "muster", password_file };
-  const peers = await startJoinedCluster({ email });
+  const peers = await startJoinedCluster({ email: mailpit.settings });
   t.after(() => Promise.all(peers.map((peer) => peer.stop())));
   const person = "/api/v1/people/U0ANN";
   await peers[2].call("PUT", `${person}/contacts`, { contacts: [{ email: "ann@example.com" }] });

@@ -28,11 +28,21 @@ case $script in
     fi
     ;;
 esac
-if [ "$script" = "$here/paging_test.mjs" ]; then
-  servers=$(dirname "$MUSTER")/tests/paging_servers
-  "$here/../support/conda_install.sh" "$servers" mailpit=1.30.1 ntfy=2.21.0
-  PATH=$servers/env/bin:$PATH
-fi
+case $script in
+  */paging_test.mjs | */outage_test.mjs)
+    servers=$(dirname "$MUSTER")/tests/paging_servers
+    "$here/../support/conda_install.sh" "$servers" mailpit=1.30.1 ntfy=2.21.0
+    PATH=$servers/env/bin:$PATH
+    ;;
+  */oidc_test.mjs)
+    export OIDC_PACKAGES
+    OIDC_PACKAGES=$(dirname "$MUSTER")/tests/oidc_packages
+    if ! "$here/../support/npm_install.sh" "$OIDC_PACKAGES" node@24.24.0 oidc-provider@9.16.1; then
+      echo "skipped: npm cannot install oidc-provider"
+      exit 77
+    fi
+    ;;
+esac
 # Later versions of Playwright may refuse Debian 12's Node.js 18.
 if ! "$here/../support/npm_install.sh" "$MUSTER_PACKAGES" \
   playwright-core@1.60.0 axe-core@4.14.1 ical.js@2.2.1 twilio@6.3.1; then

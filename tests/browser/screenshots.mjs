@@ -18,8 +18,8 @@ const world = await World.start();
 const tabs = new Map();
 
 // `prepare` brings a tab into the state to show.
-async function shoot(name, prepare, fullPage = true) {
-  for (const [screen, tab] of tabs) {
+async function shoot(name, prepare, fullPage = true, users = tabs) {
+  for (const [screen, tab] of users) {
     await prepare(tab);
     await tab.role("status", "Loading").first().waitFor({ state: "hidden" });
     await tab.page.waitForTimeout(300);
@@ -45,17 +45,33 @@ try {
     await showSampleFigures(tab.page);
     await tab.signIn(token);
   }
-  await world.openAsUser("ann", 1);
+  const anns = new Map();
+  for (const screen of ["desktop", "phone"]) {
+    anns.set(screen, await world.openAsUser("ann", 1, SCREENS[screen]));
+  }
 
   await shoot("incident", visit(incident, "Replay the failed orders"));
   await shoot("overview", () => {}, false);
   await shoot("history", (tab) => tab.press("History"), false);
+  await shoot("postmortem", visit(`${incident}/postmortem`, "Key times"));
+  await shoot("tasks", visit("/tasks", "Write a runbook"), true, anns);
+  await shoot("search", visit("/incidents?q=pool", "Postmortem, summary"), false, anns);
+  await shoot("on-call", visit("/on-call", "is on call"), true, anns);
+  for (const tab of ["severities", "playbooks", "alerts", "reviews", "tokens"]) {
+    await shoot(`settings-${tab}`, visit(`/settings/${tab}`, "Settings"));
+  }
   await shoot("insights", visit("/insights", "Finished tasks"));
   await shoot("personas", visit("/personas", "ann (on call)"));
   await shoot("no-match", visit("/incidents?q=nothing", "No incidents match"));
   await shoot("declare", (tab) => tab.press("Declare incident"), false);
 
   await demo.type("cut 1 3", "cut 2 3", "@ann 1> /ir 2 !green", "@bob 3> /ir 2 !red", "slack down");
+  for (const [peer, lessons] of [
+    [1, "Canary deploys would have caught this."],
+    [3, "We need an alert on **pool saturation**."],
+  ]) {
+    await demo.api(peer, "PATCH", `${incident}/postmortem`, { lessons });
+  }
   const alerted = await demo.fire(
     { alertname: "ReplicaLag", severity: "warning" },
     {
@@ -63,10 +79,13 @@ try {
       runbook_url: "https://runbooks.example.com/db",
     },
   );
-  await shoot("alert", visit(alerted, "This incident has no Slack channel yet."), false);
+  await demo.api(1, "POST", `${alerted}/commands`, { text: "page only-ann" });
+  await shoot("alert", visit(alerted, "Slack is unreachable."), false);
+  await shoot("paged", visit("/tasks", "You are being paged"), false, anns);
   await shoot("cluster", visit("/cluster", "Cut off or down"));
   await demo.type("heal");
   await shoot("incidents", visit("/incidents", "1 conflict"));
+  await shoot("versions", visit(`${incident}/postmortem`, "2 versions"));
   await shoot("conflict", visit(incident, "1 conflict to settle"), false);
   await shoot("picker", (tab) => tab.role("button", /^Lead:/).click(), false);
   await shoot("not-found", visit("/incidents/T0MUSTER/C0NONE", "Incident not found"), false);

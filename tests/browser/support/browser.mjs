@@ -122,13 +122,17 @@ export class World {
     return world;
   }
 
-  // Opens the console of `peer` with cookies of its own.
-  async open(peer, path = "/", options = {}) {
+  // Opens an address with cookies of its own.
+  async visit(url, options = {}) {
     const context = await this.browser.newContext({ locale: "en-US", ...options });
-    const tab = new Tab(await context.newPage(), this.demo.url(peer, HOST));
+    const tab = new Tab(await context.newPage(), new URL(url).origin);
     this.tabs.push(tab);
-    await tab.go(path);
+    await tab.page.goto(url);
     return tab;
+  }
+
+  open(peer, path = "/", options = {}) {
+    return this.visit(`${this.demo.url(peer, HOST)}/ui/#${path}`, options);
   }
 
   async openAsOperator(peer, path, options) {

@@ -5,6 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { Child } from "./child.mjs";
+import { until } from "./waiting.mjs";
 
 export const muster = async (...args) =>
   (await promisify(execFile)(process.env.MUSTER, args)).stdout;
@@ -54,6 +55,21 @@ export class Demo extends Child {
       "/ir web",
     );
     return new URL(reply.match(/<(http[^|]+)\|/)?.[1] ?? assert.fail(`no link in ${reply}`));
+  }
+
+  // Returns the link that `muster sign-ins link` prints for a user.
+  async operatorLink(user, peer) {
+    return new URL((await muster("sign-ins", "link", user, "--data", this.#store(peer))).trim());
+  }
+
+  // Waits until all peers have a user's name from Slack's directory.
+  async knows(name) {
+    for (const peer of [1, 2, 3]) {
+      await until(`the name ${name}`, async () => {
+        const { people } = await this.api(peer, "GET", `/people?q=${name}`);
+        return people.some((each) => each.name === name);
+      });
+    }
   }
 
   // Grants a token that works on all peers, and returns it.

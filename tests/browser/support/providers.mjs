@@ -70,6 +70,12 @@ export class Mailpit extends Child {
     return mailpit;
   }
 
+  // The section `paging.email` of a peer that sends its mail here.
+  get settings() {
+    const { url, passwordFile: password_file } = this;
+    return { url, from: "muster@example.com", user: "muster", password_file };
+  }
+
   async messages() {
     const read = async (path) => (await fetch(this.#api + path)).json();
     const { messages } = await read("/messages");

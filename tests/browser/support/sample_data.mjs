@@ -27,11 +27,65 @@ const CHECKOUT_COMMANDS = [
   "@ann 1> /ir status identified The deploy halved the connection pool. We are rolling back.",
 ];
 
+const FOLLOW_UPS = [
+  ["Alert on replica lag before it reaches a minute", -9],
+  ["Add a retry with backoff to the webhook sender", -2],
+  ["Write a runbook for rotating the SSO certificate", 5],
+  ["Load-test the connection pool at twice the peak", null],
+];
+
+const POSTMORTEM = {
+  summary:
+    "A deploy of `payments-api` halved its connection pool. Card payments failed for " +
+    "**47 minutes**, until we rolled it back.",
+  impact: "- 5% of checkouts failed, about 1,900 orders\n- No customer was charged twice",
+  cause:
+    "The pool's size moved to a shared default, which is too small at peak load. See " +
+    "[the change](https://git.example.com/payments/pull/812).",
+};
+
+const policyOf = (user) => `only-${user.slice(2).toLowerCase()}`;
+
+const daysAgo = (days, minutes = 0) =>
+  new Date(Date.now() - days * 86_400_000 + minutes * 60_000).toISOString().replace(/\.\d+/, "");
+
+// Adds incidents of past weeks, follow-ups, alerts and pages.
+async function fillHistory(demo) {
+  for (let i = 0; i < 30; ++i) {
+    const [title, severity] = EARLIER_INCIDENTS[i % EARLIER_INCIDENTS.length];
+    const path = await demo.declare({ title, severity, lead: USERS[i % USERS.length] });
+    const days = 1 + ((i * i * 7) % 73);
+    await demo.api(1, "PATCH", path, { started_at: daysAgo(days) });
+    await demo.api(1, "PATCH", path, { resolved_at: daysAgo(days, 20 + ((i * 37) % 190)) });
+    const [text, dueIn] = FOLLOW_UPS[i] ?? [];
+    const due = dueIn ? daysAgo(-dueIn).slice(0, 10) : null;
+    const assignees = USERS.slice(i % 2, (i % 2) + 1);
+    if (text) await demo.api(1, "POST", `${path}/tasks`, { text, due, assignees });
+  }
+  for (const [i, alertname] of ["DiskFull", "DiskFull", "CertExpiring", "DiskFull"].entries()) {
+    const path = await demo.fire({ alertname, service: `db-${i}`, severity: "warning" }, {});
+    await demo.api(1, "POST", `${path}/commands`, { text: `page ${policyOf(USERS[i % 3])}` });
+    await demo.type("sleep 2");
+    await demo.api(1, "POST", `${path}/commands`, { text: "ack" });
+    await demo.api(1, "PATCH", path, { phase: "resolved" });
+  }
+}
+
 // Returns the path of the main incident.
 export async function fillWithSamples(demo) {
   await demo.admin(1, "POST", "/apply", {
     playbooks: { database: { tasks: ["Check replica lag", "Page the DBA on call"] } },
+    policies: Object.fromEntries(
+      USERS.map((person) => [policyOf(person), { steps: [{ notify: [{ person }] }] }]),
+    ),
+    alerts: {
+      rules: [
+        { match: { alertname: ["Watchdog", "InfoInhibitor"] }, ignore: true },
+        { match: { service: "payments-*" }, severity: "1", page: "checkout", lead: "U0ANN" },
+      ],
+    },
   });
+  await fillHistory(demo);
   for (const [i, [title, severity, phase]] of EARLIER_INCIDENTS.entries()) {
     const path = await demo.declare({ title, severity, lead: USERS[i % USERS.length] });
     for (let task = 0; task < 2 + (i % 3); ++task) {
@@ -45,7 +99,12 @@ export async function fillWithSamples(demo) {
     U0DANA: { ":airplane:": { name: "dana (traveling)" } },
   });
   await demo.type(...CHECKOUT_COMMANDS, "@bob 1> connect", "@ann 1> status :rotating_light:");
-  return `/incidents/${(await demo.api(1, "GET", "/incidents?q=checkout")).incidents[0].id}`;
+  const [{ id }] = (await demo.api(1, "GET", "/incidents?q=checkout+fails")).incidents;
+  const { timeline } = await demo.api(1, "GET", `/incidents/${id}/timeline`);
+  const chosen = timeline.filter(({ type }) => /declared|note|phase/.test(type));
+  const add_key_events = chosen.map((entry) => entry.id);
+  await demo.api(1, "PATCH", `/incidents/${id}/postmortem`, { ...POSTMORTEM, add_key_events });
+  return `/incidents/${id}`;
 }
 
 function model(name, description, group_by, measures, cells, state = { state: "live" }) {
@@ -115,7 +174,7 @@ function sampleWebhooks() {
   ];
 }
 
-// The demo has no weeks of history and no webhooks, so the page gets made-up responses for these.
+// The demo has no events of past weeks and no webhooks, so the page gets made-up responses for these.
 export async function showSampleFigures(page) {
   const models = sampleModels();
   const builtIn = { name: "stats", state: "live", built_in: true };
