@@ -27,6 +27,12 @@ constexpr std::size_t kDryRunBodyBytesMax = 1 << 20;
 constexpr std::size_t kRepairsWaitingMax = 2000;  // Beyond this, the log waits.
 constexpr int kRepairAttemptsMax = 8;             // They span about three minutes.
 
+// Refuses what `muster apply` would refuse.
+crdt::Result<Rules> parse_tried_rules(const std::string& json) {
+  const auto valid = alert_hooks().validate(kRulesKey, json);
+  return valid ? parse_rules(json) : valid.error();
+}
+
 class AlertFeature final : public Feature {
  public:
   [[nodiscard]] Manifest manifest() const override {
@@ -76,7 +82,7 @@ class AlertFeature final : public Feature {
     // A dry run can bring rules that are not stored yet.
     const nlohmann::json tried =
         dry_run ? child(parse_json(request.body).value_or(nullptr), "try") : nullptr;
-    const auto rules = tried.is_null() ? read_rules() : parse_rules(json_text(tried));
+    const auto rules = tried.is_null() ? read_rules() : parse_tried_rules(json_text(tried));
     if (!rules) return respond(error_response(tried.is_null() ? 503 : 400, rules.error().message));
     const Settings settings = current_settings();
     const bool grafana = request.route.path == kGrafanaPath || source == "grafana";

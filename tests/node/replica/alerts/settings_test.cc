@@ -99,5 +99,19 @@ TEST(ApiAlertRules, ADryRunShowsTheRuleAndTheResultAndStoresNothing) {
   EXPECT_EQ(try_out(alert)["action"], "repeated");
 }
 
+TEST(ApiAlertRules, ADryRunCanTryUnsavedRulesButADeliveryCannot) {
+  Desk desk;
+  apply_rules(desk, R"({"match": {"env": "dev"}, "severity": 2})");
+  json body{{"groupKey", "checkout"}, {"alerts", {desk.alert("web-1", {{"env", "dev"}})}}};
+  body["try"] = json::parse(R"({"rules": [{"match": null}]})");
+  const api::Answer invalid = desk.call("POST", "/alert-rules/test", body);
+  EXPECT_EQ(invalid.status, 400);
+  EXPECT_THAT(invalid.reply.body, HasSubstr("rules[0].match: expected labels"));
+  body["try"] = json::parse(R"({"rules": [{"match": {"env": "dev"}, "ignore": true}]})");
+  EXPECT_EQ(desk.write("POST", "/alert-rules/test", body)["action"], "ignored");
+  EXPECT_EQ(desk.post_alerts(body.dump()).status, 200);
+  EXPECT_EQ(desk.only().severity, "2");
+}
+
 }  // namespace
 }  // namespace tests::alerts
