@@ -30,11 +30,16 @@ void load_oidc(ValueReader& root, ConfigServices& services, AppSettings& app) {
   (void)section.has("url");
   (void)section.has("allow_http");
   if (section.present()) oidc.issuer = services.url(section);
+  if (oidc.issuer.find('?') != std::string::npos ||
+      oidc.issuer.find("/.well-known/") != std::string::npos) {
+    section.fail("url", "expected the issuer, without /.well-known and without a query");
+  }
   oidc.client_id = section.trimmed_or("client_id", "");
   if (section.present() && oidc.client_id.empty()) section.fail("client_id", "is missing");
   services.secret(section, "client_secret", section.present(), [&oidc](const std::string& secret) {
     oidc.client_secret = secret;
-    return crdt::Result<void>();
+    return escape_control(secret) == secret ? crdt::Result<void>()
+                                            : crdt::Error("expected one line");
   });
   oidc.user_claim = section.trimmed_or("user_claim", "");
   oidc.trust_email = section.flag_or("trust_email", false);

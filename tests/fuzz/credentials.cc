@@ -1,10 +1,38 @@
-// What an operator pastes into `muster setup`, and what a sponsor sends to `muster join`.
+// What an operator pastes into `muster setup`, what a sponsor sends to `muster join`, and the
+// documents and cookies of single sign-on.
 #include <algorithm>
+#include <nlohmann/json.hpp>
 #include <string>
 
 #include "node/cli/setup/credentials.h"
 #include "node/config/member_secrets.h"
+#include "slack/feature/web_page.h"
+#include "slack/json/json_reader.h"
+#include "slack/sign_on/oidc.h"
+#include "slack/text/base64.h"
 #include "tests/fuzz/target.h"
+
+namespace {
+
+void check_sign_on_inputs(crdt::BytesView bytes) {
+  const nlohmann::json document = slack::parse_json(bytes).value_or(nullptr);
+  if (const auto provider = slack::sign_on::read_discovery(document, {.issuer = "https://id"})) {
+    CHECK(provider->issuer == "https://id" || provider->issuer == "https://id/");
+    for (const std::string& url : {provider->authorization_endpoint, provider->token_endpoint}) {
+      CHECK(url.starts_with("https://") && url.find_first_of("\r\n #") == std::string::npos);
+    }
+  }
+  for (const std::string& token : {std::string(bytes), "e30." + slack::to_base64url(bytes) + '.'}) {
+    const auto claims = slack::sign_on::read_id_token(token, {"https://id", "app", "n", {}});
+    if (!claims) continue;
+    CHECK(claims->at("iss") == "https://id" && claims->at("nonce") == "n");
+    CHECK(std::ranges::count(claims->at("aud"), nlohmann::json("app")) > 0);
+    CHECK(claims->at("sub").is_string() && claims->at("exp").is_number());
+  }
+  CHECK(slack::cookie_in(bytes, "a").find(';') == std::string_view::npos);
+}
+
+}  // namespace
 
 FUZZ_TARGET(credentials) {
   for (const node::cli::Credential credential : node::cli::kCredentials) {
@@ -12,4 +40,5 @@ FUZZ_TARGET(credentials) {
     if (value) CHECK(std::ranges::all_of(*value, [](char c) { return c > ' ' && c < 0x7f; }));
   }
   CHECK(node::parse_member_secrets(std::string(bytes)).slack_settings.is_object());
+  check_sign_on_inputs(bytes);
 }
