@@ -189,7 +189,9 @@ void serve_sign_ins(AdminContext& context, const AdminRequest& request) {
     const auto document = context.repository.copy_of(key);
     if (!document) return refuse(context, request, 503, document.error().message);
     auto sessions = slack::list_sessions(*document, admin_time(context));
-    std::erase_if(sessions, [&](const auto& one) { return !token_still_granted(context, one); });
+    std::erase_if(sessions, [&](const auto& one) {
+      return !token_still_granted(context, one) || is_deactivated(context, one.caller);
+    });
     if (sessions.empty()) continue;
     page["sign_ins"].push_back({{"subject", key.substr(prefix.size())},
                                 {"user", describe_caller(sessions.back().caller)},

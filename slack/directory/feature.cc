@@ -5,6 +5,8 @@
 #include "crdt/base/deadline.h"
 #include "slack/directory/member_list.h"
 #include "slack/feature/sign_in.h"
+#include "slack/inbound/slash_command.h"
+#include "slack/oncall/roster.h"
 #include "slack/users/lookup.h"
 #include "slack/work/queue.h"
 
@@ -14,6 +16,12 @@ namespace {
 constexpr std::string_view kOnCallPeoplePrefix = "config/incident/people/";
 constexpr std::string_view kUserSignInPrefix = "signin/user-";
 constexpr std::chrono::seconds kSignInCheckRetry{30};
+
+struct SignInCheck {
+  // The other peers have dropped this check, so it stays here even if the owner changes. Owners do
+  // change while Slack is down.
+  bool begun = false;
+};
 
 class DirectoryFeature final : public Feature {
  public:
@@ -34,8 +42,10 @@ class DirectoryFeature final : public Feature {
 
   bool changed(FeatureContext& context, std::string_view key, std::uint64_t row) override {
     members_->hurry();
-    if (!key.starts_with(kUserSignInPrefix)) return true;
-    const std::string user(key.substr(kUserSignInPrefix.size()));
+    const std::string_view prefix =
+        key.starts_with(kOnCallPeoplePrefix) ? kOnCallPeoplePrefix : kUserSignInPrefix;
+    if (!key.starts_with(prefix) || !is_slack_id(key.substr(prefix.size()))) return true;
+    const std::string user(key.substr(prefix.size()));
     signed_in_->set_row(user, row);
     signed_in_->wait_until(user, context.now().steady + work::kOwnerWait);
     return true;
@@ -58,18 +68,26 @@ class DirectoryFeature final : public Feature {
   void check(const std::string& user) {
     const std::string key = std::string(kUserSignInPrefix) + user;
     const auto document = context_->copy_of(key);
-    if (!document || !context_->owner_rank(kDirectoryOwnerKey).working) return retry(user);
+    if (!document) return retry(user);
     const std::vector<SignIn> sessions = list_sessions(*document, context_->slack_time());
-    if (sessions.empty() || !context_->owns(kDirectoryOwnerKey)) return;
+    if (sessions.empty()) return;
+    const auto revoke = [this, user, key] {
+      if (!context_->update(key, context_->slack_time(), revoke_sign_ins)) retry(user);
+    };
+    // These sessions are refused already, and must not return with a reactivation.
+    if (oncall::Roster(*context_).is_deactivated(user)) return revoke();
+    if (!signed_in_->at(user).begun) {
+      if (!context_->owner_rank(kDirectoryOwnerKey).working) return retry(user);
+      if (!context_->owns(kDirectoryOwnerKey)) return;
+    }
     // Such a session began while Slack had said nothing about its user.
     const bool unconfirmed = std::ranges::any_of(
         sessions, [](const SignIn& one) { return one.caller.team.empty() && !one.caller.guest; });
-    const auto look_up = [this, user, key, unconfirmed](const std::string& installation) {
-      if (installation.empty()) return retry(user);
+    const auto look_up = [this, user, revoke, unconfirmed](const std::string& installation) {
+      if (installation.empty()) return retry_lookup(user);
       users::lookup(*context_, {installation, user}, [=, this](const users::Answer& answer) {
-        if (answer.outcome.transient()) return retry(user);
-        if (unconfirmed && answer.membership && !answer.person.is_at_home())
-          context_->update(key, context_->slack_time(), revoke_sign_ins);
+        if (answer.outcome.transient()) return retry_lookup(user);
+        if (unconfirmed && answer.membership && !answer.person.is_at_home()) revoke();
       });
     };
     const Caller& caller = sessions.back().caller;
@@ -81,10 +99,15 @@ class DirectoryFeature final : public Feature {
     signed_in_->wait_until(user, context_->now().steady + kSignInCheckRetry);
   }
 
+  void retry_lookup(const std::string& user) {
+    signed_in_->add(user).begun = true;
+    retry(user);
+  }
+
   FeatureContext* context_ = nullptr;
   std::optional<Workspaces> workspaces_;
   std::optional<MemberList> members_;
-  std::optional<work::Queue<std::string>> signed_in_;  // Users.
+  std::optional<work::Queue<std::string, SignInCheck>> signed_in_;  // Users.
 };
 
 }  // namespace

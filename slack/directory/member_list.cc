@@ -8,6 +8,7 @@
 #include "slack/feature/packed.h"
 #include "slack/feature/token_store.h"
 #include "slack/json/json_reader.h"
+#include "slack/oncall/roster.h"
 #include "slack/users/lookup.h"
 
 namespace slack::directory {
@@ -29,13 +30,14 @@ void MemberList::hurry() {
 std::optional<crdt::Instant> MemberList::tick() {
   const crdt::Instant now = context_.now().steady;
   if (calling_) return std::nullopt;
-  if (now < next_round_) return next_round_;
+  if (!next_round_) next_round_ = now + kFirstRoundAfter;
+  if (now < *next_round_) return next_round_;
   if (!context_.owns(kDirectoryOwnerKey)) {
     const bool settled = context_.owner_rank(kDirectoryOwnerKey).working;
     return next_round_ = now + (settled ? kMemberListRetry : kMemberListOwnerPoll);
   }
   unread_.empty() ? start_round() : read_page();
-  return calling_ ? std::nullopt : std::optional(next_round_);
+  return calling_ ? std::nullopt : next_round_;
 }
 
 void MemberList::start_round() {
@@ -89,7 +91,9 @@ void MemberList::take_page(const ApiOutcome& outcome) {
     const std::string id = string_at(user, "id");
     if (true_at(user, "is_bot") || id == "USLACKBOT") continue;
     const bool has_room = !true_at(user, "deleted") && ++members_ <= kMembersMax;
-    if (has_room || users::find_person(context_, id, workspace))
+    // A user who is in `people` but not in the directory would sign in as a full member.
+    if (has_room || users::find_person(context_, id, workspace) ||
+        oncall::Roster(context_).lists(id))
       users::record_user(context_, workspace, user);
   }
   cursor_ = string_at(child(page, "response_metadata"), "next_cursor");

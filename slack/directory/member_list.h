@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,8 +20,7 @@ class MemberList {
   // A cluster that only serves Slack is in no hurry, and has other calls to make after a start.
   static constexpr std::chrono::minutes kFirstRoundAfter{10};
 
-  explicit MemberList(FeatureContext& context)
-      : context_(context), next_round_(context.now().steady + kFirstRoundAfter) {}
+  explicit MemberList(FeatureContext& context) : context_(context) {}
 
   // Starts the first round now. Call it when names may soon be needed without Slack.
   void hurry();
@@ -33,7 +33,7 @@ class MemberList {
 
   FeatureContext& context_;
   Workspaces workspaces_{context_};
-  crdt::Instant next_round_;
+  std::optional<crdt::Instant> next_round_;  // Absent until the first tick.
   bool hurried_ = false;
   bool calling_ = false;
   std::vector<std::string> unread_;  // The workspaces of this round. The last is being read.

@@ -86,8 +86,10 @@ std::vector<SignIn> list_sessions(const crdt::Document& document, crdt::WallTime
 
 void add_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret, SignIn sign_in) {
   const crdt::Document& document = edit.document();
+  const std::string path = sign_in_path(kind, secret);
   auto others = read_sign_ins(document, kind);
   std::erase_if(others, [&](const auto& other) {
+    if (other.second.first == path) return true;  // A renewal needs no room.
     const bool valid = is_valid_sign_in(other.second.second, document, wall_time_of(edit.time()));
     if (!valid) edit.remove(other.second.first);
     return !valid;
@@ -96,7 +98,7 @@ void add_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret, Sig
   // A known revocation came first, whatever the two peers' clocks say.
   sign_in.created =
       std::max(sign_in.created, revoked_until(document) + std::chrono::microseconds(1));
-  edit.write(sign_in_path(kind, secret), pack(sign_in));
+  edit.write(path, pack(sign_in));
 }
 
 void remove_sign_in(crdt::Edit& edit, SignInKind kind, std::string_view secret) {

@@ -34,11 +34,13 @@ crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user
 }
 
 crdt::Result<std::string> create_sign_in_link(FeatureContext& context, const Caller& caller,
-                                              std::string_view next) {
+                                              std::string_view next,
+                                              std::optional<crdt::WallTime> issued) {
   const Credential link{subject_of(caller), context.draw_secret()};
   const crdt::WallTime now = context.slack_time();
   const bool stored = context.update(link.key(), now, [&](crdt::Edit& edit) {
-    add_sign_in(edit, SignInKind::kLink, link.secret, {caller, now, now + kLinkLifetime});
+    add_sign_in(edit, SignInKind::kLink, link.secret,
+                {caller, issued.value_or(now), now + kLinkLifetime});
   });
   if (!stored) return crdt::Error("this peer could not store the sign-in; try again");
   return {boost::system::in_place_value, context.settings().console_url + "/ui/#/link/" +

@@ -1,6 +1,7 @@
 // Signs a Slack user in to the console without asking Slack. See docs/design/security.md.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -14,8 +15,10 @@ namespace slack::oncall {
 [[nodiscard]] crdt::Result<Caller> admit_user(FeatureContext& context, const std::string& user);
 
 // Stores a one-time link and returns its address. `next` is the console's path to open, or empty.
-[[nodiscard]] crdt::Result<std::string> create_sign_in_link(FeatureContext& context,
-                                                            const Caller& caller,
-                                                            std::string_view next = {});
+// `issued` is the time of an earlier credential that the link replaces. A revocation after that
+// time ends the link and its session.
+[[nodiscard]] crdt::Result<std::string> create_sign_in_link(
+    FeatureContext& context, const Caller& caller, std::string_view next = {},
+    std::optional<crdt::WallTime> issued = {});
 
 }  // namespace slack::oncall

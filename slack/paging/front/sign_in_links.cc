@@ -81,7 +81,7 @@ RouteResponse serve_sign_in_link(FeatureContext& context, const RouteRequest& re
   const auto unused = spend_ticket(context, *ticket, *caller);
   if (!unused) return refuse(unused.error(), 503);
   if (!*unused) return redirect_to(expired + (next.empty() ? "" : '?' + form_encode("next", next)));
-  const auto link = create_sign_in_link(context, *caller, next);
+  const auto link = create_sign_in_link(context, *caller, next, ticket->issued);
   return link ? redirect_to(*link) : refuse(link.error(), 503);
 }
 

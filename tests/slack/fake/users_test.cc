@@ -29,6 +29,18 @@ TEST_F(FakeUsers, ReportsAdminsAndDefaultAvatars) {
   EXPECT_FALSE(profile.contains("image_1024"));
 }
 
+TEST_F(FakeUsers, ListsMembersInPages) {
+  api.users().add({.id = "U3", .email = "cy@example.com", .deleted = true});
+  Json first = form("users.list", "limit=2");
+  EXPECT_EQ(first["members"].size(), 2U);
+  const std::string cursor = first["response_metadata"]["next_cursor"];
+  Json last = form("users.list", "cursor=" + cursor);
+  EXPECT_EQ(last["members"][0]["deleted"], true);
+  EXPECT_EQ(last["members"][0]["profile"]["email"], "cy@example.com");
+  EXPECT_EQ(last["response_metadata"]["next_cursor"], "");
+  EXPECT_EQ(form("users.list", "cursor=wrong")["error"], "invalid_cursor");
+}
+
 TEST_F(FakeUsers, EchoesEachChangeInOrder) {
   api.users().set_status(now, "U2", ":house:");
   EXPECT_EQ(rename("Home", bob)["profile"]["display_name"], "Home");

@@ -19,6 +19,8 @@ TEST(SignIns, KeepsTheNewestUntilTheyExpire) {
   EXPECT_EQ(slack::list_sessions(document, now).size(), slack::kSignInsMax);
   EXPECT_FALSE(find_sign_in(document, SignInKind::kSession, "0", now));
   EXPECT_TRUE(find_sign_in(document, SignInKind::kSession, "1", now));
+  add(2);  // A renewal.
+  EXPECT_EQ(slack::list_sessions(document, now).size(), slack::kSignInsMax);
   now += slack::kSessionLifetime;
   EXPECT_TRUE(slack::list_sessions(document, now).empty());
   add(0);

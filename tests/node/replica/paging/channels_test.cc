@@ -25,7 +25,8 @@ TEST(PageChannels, ALinkShowsAButtonAndOnlyAPostAcknowledges) {
   const std::string incident = team.fire();
   team.wait(1s);
   const std::string link = team.last("ntfy").link();
-  EXPECT_THAT(team.open("GET", link, 1).body, AllOf(HasSubstr("<button>"), HasSubstr("checkout")));
+  EXPECT_THAT(team.open("GET", link, 1).body,
+              AllOf(HasSubstr("<button>Acknowledge"), HasSubstr("checkout")));
   std::string forged = link;
   forged[forged.size() - 5] ^= 1;
   for (const std::string& wrong :
@@ -37,7 +38,7 @@ TEST(PageChannels, ALinkShowsAButtonAndOnlyAPostAcknowledges) {
   team.wait(1s);
   EXPECT_EQ(state_of(team, incident), "acknowledged");
   EXPECT_THAT(team.open("GET", link, 2).body,
-              AllOf(HasSubstr("Acknowledged by"), Not(HasSubstr("<button>"))));
+              AllOf(HasSubstr("Acknowledged by"), Not(HasSubstr("<button>Acknowledge"))));
   team.open("POST", link, 2);
   EXPECT_EQ(team.only(2).mentions("acknowledged the page for checkout"), 1);
 }

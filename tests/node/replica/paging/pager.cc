@@ -84,7 +84,11 @@ std::string Request::link() const {
   return found.str();
 }
 
-Pager::Pager(const json& more) : Desk(add_providers) {
+Pager::Pager(const json& more, const std::function<void(slack::AppSettings&)>& configure)
+    : Desk([configure](slack::AppSettings& app) {
+        add_providers(app);
+        if (configure) configure(app);
+      }) {
   json file = json::parse(R"({
     "people": {"U1": {"contacts": [{"ntfy": "ann"}]}, "U2": {"contacts": [{"ntfy": "bob"}]}},
     "policies": {"checkout": {"steps": [{"notify": [{"person": "U1"}], "wait": "1m"},
@@ -124,6 +128,7 @@ slack::HttpResult Pager::serve(Request& request) const {
     request.channel = "receipt";
     return {200, {}, {}, json{{"acknowledged", pushover_acknowledged ? 1 : 0}}.dump()};
   }
+  if (call.url.starts_with("https://id.test/")) return identity_provider(call);
   if (call.url == "https://ntfy.test/") return serve_ntfy(request);
   if (call.url == "https://pushover.test/1/messages.json") return serve_pushover(request);
   if (call.url.starts_with("https://twilio.test/")) return serve_twilio(request);

@@ -41,7 +41,8 @@ class Pager : public alerts::Desk {
  public:
   // Applies the policy "checkout": Ann (U1), and after a minute Bob (U2). Each has one ntfy topic.
   // Critical alerts page it.
-  explicit Pager(const json& more = json::object());
+  explicit Pager(const json& more = json::object(),
+                 const std::function<void(slack::AppSettings&)>& configure = {});
 
   // Returns the response.
   json apply(const json& file);
@@ -65,6 +66,7 @@ class Pager : public alerts::Desk {
 
   // Returns a result to replace the provider's. One with the status 0 arrives after the timeout.
   std::function<std::optional<slack::HttpResult>(const Request&)> fault;
+  std::function<slack::HttpResult(const slack::HttpCall&)> identity_provider;  // At id.test.
   bool pushover_acknowledged = false;
   std::vector<Request> requests;
 
