@@ -2,6 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/incident/model/press.h"
+#include "slack/incident/settings/reviews.h"
 #include "slack/incident/view/forms.h"
 #include "slack/incident/view/narrate.h"
 #include "tests/fuzz/target.h"
@@ -10,6 +11,8 @@ FUZZ_TARGET(incident) {
   using namespace slack::incident;
   const auto settings = parse_settings(bytes);
   CHECK(settings || settings.error().message.starts_with('$'));
+  const auto reviews = parse_review_settings(bytes);
+  CHECK(!reviews || reviews->postmortem_after <= kPostmortemDelayMax);
   const auto playbook = parse_playbook("name", bytes);
   CHECK(!playbook || playbook->tasks.size() <= kPlaybookTasksMax);
   if (const auto press = decode_press(bytes)) CHECK(decode_press(encode(*press)) == press);

@@ -12,6 +12,7 @@
 #include "slack/incident/view/postmortem.h"
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/calendar.h"
+#include "slack/users/people.h"
 
 namespace slack::chat {
 namespace {
@@ -37,9 +38,28 @@ bool wants_postmortem(const ReviewSettings& reviews, const Settings& settings,
           std::ranges::any_of(reviews.postmortem_severities, is_its_own));
 }
 
-std::string follow_up_line(const Task& task, const Incident& incident, crdt::WallTime now) {
-  std::string line = "• " + excerpt(task.markup());
-  if (!incident.title.value().empty()) line += " · from " + in_quotes(incident.title.value(), 60);
+// Whoever holds a task or the lead may be unable to read the channel. As in the DM that appointed
+// them, only the channel is named then.
+bool can_read_channel(FeatureContext& context, const crdt::Document& document,
+                      const Incident& incident, const crdt::Document& notices,
+                      const std::string& user) {
+  if (members_of(document, notices).contains(user)) return true;
+  const auto person =
+      users::find_person(context, user, incident.channel.value_or(ChannelId()).installation);
+  return privacy_of(document, incident, notices) == Privacy::kPublic && person &&
+         person->standing == users::Standing::kMember && person->is_at_home();
+}
+
+std::string reviewed_incident_phrase(const Incident& incident, bool readable) {
+  if (readable && !incident.title.value().empty()) return in_quotes(incident.title.value(), 60);
+  if (incident.direct || !incident.channel) return "an incident";
+  return "an incident in " + channel_mention(incident.channel->channel);
+}
+
+std::string follow_up_line(const Task& task, const Incident& incident, bool readable,
+                           crdt::WallTime now) {
+  std::string line = "• " + (readable ? excerpt(task.markup()) : "Task #" + task.label()) +
+                     " · from " + reviewed_incident_phrase(incident, readable);
   const auto due = parse_rfc3339(task.due);
   if (due)
     line += (is_overdue(*due, now) ? " · *was due on " + escape(task.due) + '*'
@@ -73,12 +93,13 @@ std::optional<crdt::Instant> ReviewReminders::tick() {
 
 void ReviewReminders::read_some(Round& round) {
   const auto& entries = shared_.directory.entries();
-  auto next = round.last ? entries.upper_bound(*round.last) : entries.begin();
-  for (int i = 0; i < kReviewedIncidentsPerStep && next != entries.end(); ++i, ++next) {
-    round.last = next->first;
-    if (!next->second.open) read(round, next->first);
+  for (int i = 0; i < kReviewedIncidentsPerStep; ++i) {
+    const auto next = round.last ? entries.upper_bound(*round.last) : entries.begin();
+    round.complete = next == entries.end();
+    if (round.complete) return;
+    const ChannelId& id = round.last.emplace(next->first);
+    if (!next->second.open) read(round, id);
   }
-  round.complete = next == entries.end();
 }
 
 void ReviewReminders::read(Round& round, const ChannelId& id) {
@@ -86,11 +107,16 @@ void ReviewReminders::read(Round& round, const ChannelId& id) {
   const auto notices = context_.copy_of(id.notice_key());
   if (!document || !notices) return;
   const Incident incident = read_incident(*document, id);
+  const crdt::WallTime now = context_.slack_time();
+  const Settings& settings = shared_.settings.get(context_);
+  // An incident that is too old for a reminder leaves the directory without a change.
+  shared_.directory.update(id, *document, incident, settings.statuses, now);
   if (!incident.resolved() || !incident.channel) return;
   const std::string& installation = incident.channel->installation;
   if (!context_.owns(std::string(kBoardKeyPrefix) + installation)) return;
-  const crdt::WallTime now = context_.slack_time();
-  const Settings& settings = shared_.settings.get(context_);
+  const auto readable = [&](const std::string& user) {
+    return can_read_channel(context_, *document, incident, *notices, user);
+  };
 
   const std::string lead(incident.lead.value());
   const std::string path = "postmortem/" + id.name();
@@ -99,9 +125,8 @@ void ReviewReminders::read(Round& round, const ChannelId& id) {
       last_reminded(round, lead, path) == crdt::WallTime{} &&
       !is_shut_out(*document, incident, *notices, lead)) {
     auto& lines = round.digests[{installation, lead}].postmortems;
-    const std::string_view title = incident.title.value();
     if (lines.size() < kDigestLinesMax) {
-      lines[path] = "📝 You led " + (title.empty() ? "an incident" : in_quotes(title)) +
+      lines[path] = "📝 You led " + reviewed_incident_phrase(incident, readable(lead)) +
                     ", and its postmortem is not ready for review. <" +
                     escape(postmortem_url(context_.settings(), id)) + "|Write it>";
     }
@@ -117,7 +142,7 @@ void ReviewReminders::read(Round& round, const ChannelId& id) {
       if (round.clocks.local(user, std::max(*last, incident.phase.time())) >= week) continue;
       Digest& digest = round.digests[{installation, user}];
       if (++digest.follow_up_count <= kDigestLinesMax)
-        digest.follow_ups.push_back(follow_up_line(task, incident, now));
+        digest.follow_ups.push_back(follow_up_line(task, incident, readable(user), now));
     }
   }
 }

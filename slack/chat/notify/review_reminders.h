@@ -25,8 +25,8 @@ namespace slack::chat {
 class ReviewReminders {
  public:
   static constexpr std::chrono::minutes kEvery{60};
-  static constexpr std::chrono::minutes kFirstAfter{
-      15};  // Other peers' records have arrived by then.
+  // Other peers' records have arrived by then.
+  static constexpr std::chrono::minutes kFirstAfter{15};
 
   ReviewReminders(FeatureContext& context, Shared& shared)
       : context_(context), shared_(shared), next_step_(context.now().steady + kFirstAfter) {}

@@ -4,6 +4,7 @@
 
 #include "slack/json/json_file.h"
 #include "slack/json/value_reader.h"
+#include "slack/text/ascii.h"
 
 namespace slack::incident {
 
@@ -19,7 +20,7 @@ crdt::Result<ReviewSettings> parse_review_settings(std::string_view json) {
   }
   if (const ValueReader severities = root["postmortem_severities"]; severities.present()) {
     for (const ValueReader& one : severities.items(1, 16))
-      settings.postmortem_severities.push_back(one.text(1, 32));
+      settings.postmortem_severities.push_back(to_lower(one.text(1, 32)));
   }
   if (const ValueReader weekly = root["weekly_follow_ups"]; weekly.present())
     settings.weekly_follow_ups = weekly.boolean();

@@ -20,7 +20,8 @@ inline constexpr std::chrono::days kPostmortemDelayMax{21};
 
 struct ReviewSettings {
   std::chrono::days postmortem_after{2};  // From the resolution. Zero turns the reminder off.
-  std::vector<std::string> postmortem_severities{};  // Names or labels. Empty selects all.
+  // Names or labels, in lower case. Empty selects all.
+  std::vector<std::string> postmortem_severities{};
   bool weekly_follow_ups = true;
 };
 

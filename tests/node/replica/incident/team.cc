@@ -71,6 +71,19 @@ void Team::split_off(std::size_t peer) {
   run(10s);
 }
 
+void Team::stop_until(crdt::WallTime time, std::optional<std::size_t> absent) {
+  run();
+  for (std::size_t peer = 0; peer < cluster.size(); ++peer) {
+    if (cluster.running(peer)) cluster.crash(peer);
+  }
+  ASSERT_GT(time, now());
+  cluster.pass(std::chrono::floor<std::chrono::milliseconds>(time - now()));
+  for (std::size_t peer = 0; peer < cluster.size(); ++peer) {
+    if (peer != absent) cluster.start(peer);
+  }
+  run();
+}
+
 std::vector<std::string> Team::posts(const std::string& kind, const std::string& channel) const {
   std::vector<std::string> found;
   for (const auto& message : slack.messages(channel)) {

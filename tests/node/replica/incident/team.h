@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -41,6 +42,8 @@ class Team : public app::World {
   std::string submit(const std::string& user, const slack::fake::ModalInput& input);
   void configure(const std::string& key, const std::string& json);
   void split_off(std::size_t peer);
+  // Stops the peers until `time`, so that days pass without a step. `absent` stays stopped.
+  void stop_until(crdt::WallTime time, std::optional<std::size_t> absent = {});
 
   // The blocks of the app's messages of one kind: "notice", "reminder" or "summary".
   [[nodiscard]] std::vector<std::string> posts(const std::string& kind,
