@@ -4,6 +4,7 @@
 #include "slack/api/index_read.h"
 #include "slack/api/inputs.h"
 #include "slack/api/render.h"
+#include "slack/incident/grammar/command.h"
 #include "slack/text/calendar.h"
 
 namespace slack::api {
@@ -83,7 +84,8 @@ class TaskListing final : public IndexRead {
     ++total_;
     std::string order = task.due.empty() ? "~" : task.due;  // Sorts after every date.
     order += crdt::big_endian(static_cast<std::uint64_t>(unix_seconds(task.created)));
-    order.append(incident).append(" ").append(task.label);
+    const std::uint64_t number = parse_ref(task.label).value_or(TaskRef()).number;
+    order.append(incident).append(" ").append(crdt::big_endian(number)).append(task.label);
     if (order <= after_ || (first_.size() > limit_ && order > first_.rbegin()->first)) return;
     first_.emplace(std::move(order), Found{std::string(incident), summary, task});
     if (first_.size() > limit_ + 1) first_.erase(std::prev(first_.end()));
