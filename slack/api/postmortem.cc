@@ -13,6 +13,8 @@
 #include "slack/outbound/mrkdwn.h"
 #include "slack/text/calendar.h"
 #include "slack/text/markdown.h"
+#include "slack/text/typed_text.h"
+#include "slack/text/utf8.h"
 
 namespace slack::api {
 namespace {
@@ -31,10 +33,9 @@ nlohmann::json sections_of(const ApiRequest& call, const crdt::Document& documen
                        {"by", render.person(leaf->stamp.author)},
                        {"at", timestamp_text(time_of(leaf->rank))}});
     }
-    sections[std::string(name)] = {
-        {"text", render.text(section_markup(document, name))},
-        {"version", encode(version_of(document, section_field(name).path()))},
-        {"texts", std::move(texts)}};
+    sections[std::string(name)] = {{"text", render.text(section_markup(document, name))},
+                                   {"version", encode(section_version(document, name))},
+                                   {"texts", std::move(texts)}};
   }
   return {{"state", postmortem_state(document)}, {"sections", std::move(sections)}};
 }
@@ -45,18 +46,47 @@ struct SectionWrite {
   std::optional<FieldVersion> seen;
 };
 
+// Keeps the indentation, which has a meaning in Markdown. Markup has no tabs, so each becomes the
+// spaces that Markdown reads it as. Pasted text has no-break spaces around "-" and "#", where
+// Markdown needs plain ones.
+std::string section_text_in(const ValueReader& value) {
+  constexpr std::size_t kTabColumns = 4;
+  constexpr std::string_view kMarkers = " \t#>-+*0123456789.)";
+  if (!value.present()) return "";
+  const std::string typed = value.json().is_string() ? value.json().get<std::string>() : "";
+  std::string text;
+  std::size_t column = 0;
+  bool in_marker = true;  // The line has had only indentation and the markers of blocks.
+  for (std::size_t i = 0; i < typed.size(); ++i) {
+    if (typed.compare(i, 2, "\r\n") == 0) continue;
+    char c = typed[i] == '\r' ? '\n' : typed[i];
+    if (in_marker && typed.compare(i, 2, "\u00A0") == 0) {
+      c = ' ';
+      ++i;
+    }
+    in_marker = c == '\n' || (in_marker && kMarkers.find(c) != std::string_view::npos);
+    const std::size_t count = c == '\t' ? kTabColumns - column % kTabColumns : 1;
+    text.append(count, c == '\t' ? ' ' : c);
+    column = c == '\n' ? 0 : column + count;
+  }
+  if (without_padding(text).empty()) text.clear();
+  text.erase(text.find_last_not_of(" \n") + 1);
+  text.erase(0, text.rfind('\n', text.find_first_not_of(" \n")) + 1);
+  if (!value.json().is_string() || utf8_length(text) > kPostmortemSectionCharsMax) {
+    value.fail("expected a string of at most " + std::to_string(kPostmortemSectionCharsMax) +
+               " characters, or null");
+  }
+  return text;
+}
+
 std::vector<SectionWrite> section_writes_in(const Inputs& in) {
   in["versions"].expect_keys({"summary", "impact", "cause", "lessons"});
   std::vector<SectionWrite> writes;
   for (const std::string_view name : kPostmortemSections) {
     const std::string section(name);
     if (!in.has(section.c_str())) continue;
-    std::string text;
-    // Markup has no tabs, and Markdown reads one as up to four spaces.
-    for (const char c : in[name].present() ? in[name].text(0, kPostmortemSectionCharsMax) : "") {
-      if (c != '\r') text.append(c == '\t' ? 4 : 1, c == '\t' ? ' ' : c);
-    }
-    writes.push_back({section, to_markup(escape(text)), Inputs::version(in["versions"][name])});
+    writes.push_back({section, to_markup(escape(section_text_in(in[name]))),
+                      Inputs::version(in["versions"][name])});
   }
   return writes;
 }
@@ -73,7 +103,7 @@ std::optional<RouteResponse> apply_section_write(Draft& draft, const SectionWrit
                                    "send their \"version\" with the combined text");
   }
   write_section(draft, write.section, write.markup,
-                write.seen.value_or(version_of(draft.document(), path)));
+                write.seen.value_or(section_version(draft.document(), write.section)));
   return std::nullopt;
 }
 

@@ -231,12 +231,15 @@ std::set<NoticeId> delivered_notices(const NoticeRecord& record) {
   return delivered;
 }
 
-// The author of the latest version is asked to combine them.
+// The user who wrote last is asked to combine the versions. A token has no DM.
 void collect_section_conflicts(Turn& turn, std::vector<Notice>& notices) {
   for (const std::string_view section : sections_in_conflict(turn.document)) {
-    const crdt::Leaf& latest = *section_versions(turn.document, section).back();
+    std::vector<const crdt::Leaf*> versions = section_versions(turn.document, section);
+    std::erase_if(versions, [](const crdt::Leaf* one) { return !is_user_id(one->stamp.author); });
+    if (versions.empty()) continue;
+    const crdt::Leaf& latest = *versions.back();
     const std::string& author = latest.stamp.author;
-    if (!is_user_id(author) || time_of(latest.rank) < turn.now - kConflictAgeMax ||
+    if (time_of(latest.rank) < turn.now - kConflictAgeMax ||
         is_shut_out(turn.document, turn.incident, turn.notices, author)) {
       continue;
     }

@@ -1,16 +1,18 @@
 #include "slack/incident/change/postmortem_changes.h"
 
 #include <algorithm>
+#include <set>
 
 #include "crdt/base/planted.h"
 #include "slack/incident/change/lifecycle.h"
 #include "slack/incident/model/postmortem_parts.h"
+#include "slack/outbound/markup.h"
 
 namespace slack::incident {
 namespace {
 
 void set_section(Draft& draft, const FieldId& id, const std::string& markup) {
-  if (markup.size() > kMarkupBytesMax) {
+  if (markup.size() > kMarkupBytesMax || shown_length(markup) > kPostmortemSectionCharsMax) {
     return draft.refuse({"The postmortem's " + id.subject +
                          " would be too long. Shorten it in the console, or link to the details."});
   }
@@ -29,15 +31,31 @@ void add_to_postmortem(Draft& draft, const AddToPostmortem& add) {
   set_section(draft, id, before.empty() ? add.text : before + "\n\n" + add.text);
 }
 
+FieldVersion section_version(const crdt::Document& document, std::string_view section) {
+  FieldVersion version;
+  std::set<std::string_view> texts{""};
+  for (const crdt::Leaf& leaf : document.at(section_field(section).path())) {
+    if (version.size() < kDotsMax && texts.insert(leaf.value).second) version.push_back(leaf.dot);
+  }
+  return version;
+}
+
 void write_section(Draft& draft, std::string_view section, const std::string& markup,
                    const FieldVersion& seen) {
   if (!require_declared(draft)) return;
   const FieldId id = section_field(section);
-  std::vector<crdt::Dot> unseen;
-  for (const crdt::Leaf& leaf : draft.document().at(id.path())) {
-    if (std::ranges::count(seen, leaf.dot) == 0 && leaf.value != markup) unseen.push_back(leaf.dot);
+  const crdt::Document::Siblings leaves = draft.document().at(id.path());
+  // A retry or a merge on several peers stores one text several times.
+  std::set<std::string_view> replaced{"", markup};
+  for (const crdt::Leaf& leaf : leaves) {
+    if (std::ranges::count(seen, leaf.dot) > 0) replaced.insert(leaf.value);
   }
-  if (unseen.size() >= kDotsMax) {
+  std::vector<crdt::Dot> unseen;
+  for (const crdt::Leaf& leaf : leaves) {
+    if (!replaced.contains(leaf.value)) unseen.push_back(leaf.dot);
+  }
+  // A partition can leave more versions than `seen` can name, so replacing some is always allowed.
+  if (unseen.size() >= kDotsMax && unseen.size() == leaves.size()) {
     return draft.refuse({"The postmortem's " + id.subject +
                          " already has several other versions. Combine them first."});
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include "crdt/document/path.h"
 #include "slack/incident/model/incident.h"
+#include "slack/incident/model/postmortem_parts.h"
 #include "slack/incident/model/tasks.h"
 #include "slack/incident/vocabulary/alert_source.h"
 
@@ -29,17 +30,36 @@ bool are_rivals(const crdt::Leaf& one, const crdt::Leaf& other) {
          one.value != other.value && std::min(one.rank, other.rank) > crdt::kLowestRank;
 }
 
-void copy_fields(const crdt::Document& source, crdt::Edit& edit, bool keep_rivals) {
+// One leaf stands for all versions of a section, if they fit.
+crdt::Leaf with_all_versions(const crdt::Document& source, crdt::Leaf leaf,
+                             std::string_view section) {
+  std::string joined = section_markup(source, section);
+  if (joined.size() <= kMarkupBytesMax) leaf.value = std::move(joined);
+  return leaf;
+}
+
+// Only the `first` merge of a source makes conflicts, because a later one would bring back those
+// that have been settled. A section of the postmortem is never replaced by a different text.
+void copy_fields(const crdt::Document& source, crdt::Edit& edit, bool first,
+                 Differences differences) {
   const crdt::Document& target = edit.document();
+  const auto copy = [&](const crdt::Leaf& leaf, bool is_section) {
+    const crdt::Leaf* held = target.winner(leaf.path);
+    const bool replaces = held == nullptr || replaces_in_merge(leaf, *held);
+    const bool may_conflict =
+        is_section ? first || replaces : first && differences == Differences::kBecomeConflicts;
+    const bool rivals = may_conflict && held != nullptr && are_rivals(*held, leaf);
+    if (!rivals && !replaces) return;
+    edit.write_ranked(leaf.path, leaf.value, leaf.rank, leaf.stamp);
+    if (!rivals) return;
+    for (const crdt::Leaf& own : target.at(leaf.path)) edit.keep(own.dot);
+  };
   for (const auto& [name, leaves] : source.groups()) {
     for (const crdt::Leaf& leaf : leaves) {
       if (!is_merged_path(leaf.path) || &leaf != read_field(source, leaf.path).shown) continue;
-      const crdt::Leaf* held = target.winner(leaf.path);
-      const bool rivals = keep_rivals && held != nullptr && are_rivals(*held, leaf);
-      if (!rivals && held != nullptr && !replaces_in_merge(leaf, *held)) continue;
-      edit.write_ranked(leaf.path, leaf.value, leaf.rank, leaf.stamp);
-      if (!rivals) continue;
-      for (const crdt::Leaf& own : target.at(leaf.path)) edit.keep(own.dot);
+      const auto id = FieldId::from_path(leaf.path);
+      const bool is_section = id && id->kind == FieldKind::kSection;
+      copy(is_section ? with_all_versions(source, leaf, id->subject) : leaf, is_section);
     }
   }
   const std::uint32_t number = highest_task_number(source);
@@ -65,9 +85,8 @@ bool absorb(FeatureContext& context, const ChannelId& source, const ChannelId& t
   auto edit = context.edit(key, {context.unique_id(), {}, context.slack_time()});
   if (!edit) return false;
   const std::vector<ChannelId> known = sources_of(edit->document());
-  // A later merge must not bring back a conflict that has been settled.
   const bool first = std::ranges::count(known, source) == 0;
-  copy_fields(*document, *edit, first && differences == Differences::kBecomeConflicts);
+  copy_fields(*document, *edit, first, differences);
   for (const ChannelId& id : sources) {
     if (id != target && std::ranges::count(known, id) == 0)
       edit->write(std::string(kSourcesPath) + '/' + id.name(), "");

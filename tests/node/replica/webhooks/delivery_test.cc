@@ -358,5 +358,15 @@ TEST(Webhooks, WithoutSlackAnIncidentOfUnknownPrivacyWaitsVisibly) {
   EXPECT_THAT(listed["last_failure"]["error"].get<std::string>(), HasSubstr("private"));
 }
 
+TEST(Webhooks, ReportEditsOfThePostmortem) {
+  Site site({endpoint_named("hook", {"postmortem.*"})});
+  for (const char* text : {"declare Outage", "impact: EU", "impact: a &lt; b"}) site.ir(text);
+  ASSERT_THAT(site.hook.accepted(), ElementsAre("postmortem.edited", "postmortem.edited"));
+  const json event = site.hook.requests.back().body["data"]["event"];
+  EXPECT_EQ(event["subject"], "impact");
+  EXPECT_EQ(event["old"], "EU");
+  EXPECT_THAT(event["new"].get<std::string>(), testing::EndsWith("a < b"));
+}
+
 }  // namespace
 }  // namespace tests::webhooks
