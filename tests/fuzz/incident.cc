@@ -1,7 +1,7 @@
 // Incident settings, button values, modal input and event records.
 #include <nlohmann/json.hpp>
 
-#include "slack/incident/model/press.h"
+#include "slack/incident/change/press.h"
 #include "slack/incident/settings/reviews.h"
 #include "slack/incident/view/forms.h"
 #include "slack/incident/view/narrate.h"

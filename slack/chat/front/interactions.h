@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "slack/chat/front/session.h"
-#include "slack/incident/model/press.h"
+#include "slack/incident/change/press.h"
 
 namespace slack::chat {
 

@@ -14,10 +14,10 @@
 
 #include "crdt/document/edit.h"
 #include "slack/feature/field_write.h"
+#include "slack/incident/change/press.h"
 #include "slack/incident/change/typed_time.h"
 #include "slack/incident/links/original.h"
 #include "slack/incident/model/history.h"
-#include "slack/incident/model/press.h"
 #include "slack/incident/model/tasks.h"
 #include "slack/incident/settings/settings.h"
 

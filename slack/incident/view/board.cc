@@ -6,7 +6,7 @@
 
 #include "crdt/base/hash64.h"
 #include "crdt/base/planted.h"
-#include "slack/incident/model/press.h"
+#include "slack/incident/change/press.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/incident/view/task_lines.h"
 #include "slack/json/json_writer.h"

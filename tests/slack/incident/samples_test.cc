@@ -5,7 +5,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "slack/incident/model/press.h"
+#include "slack/incident/change/press.h"
 #include "slack/outbound/block_limits.h"
 #include "tests/slack/incident/channel.h"
 #include "tests/support/places.h"

@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
+#include "slack/incident/change/press.h"
 #include "slack/incident/model/history.h"
-#include "slack/incident/model/press.h"
 #include "slack/incident/view/forms.h"
 #include "slack/outbound/markup.h"
 #include "tests/slack/incident/channel.h"

@@ -1,4 +1,4 @@
-#include "slack/incident/model/press.h"
+#include "slack/incident/change/press.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
