@@ -7,6 +7,7 @@
 #include "node/demo/harness/loopback_port.h"
 #include "node/os/text_file.h"
 #include "tests/cluster/cluster.h"
+#include "tests/support/deployment.h"
 
 namespace {
 
@@ -70,6 +71,39 @@ TEST_F(IrClient, ListsAndRevokesSignIns) {
   EXPECT_THAT(as_operator({"sign-ins", "list"}), HasSubstr("token-ann"));
   EXPECT_THAT(as_operator({"sign-ins", "revoke", "token-ann"}), HasSubstr("Ended 1 session of"));
   EXPECT_THAT(as_operator({"sign-ins", "list"}), HasSubstr("Nobody is signed in"));
+}
+
+TEST(SignInLink, IsPrintedForAnIdANameOrAnAddressWhileSlackIsDown) {
+  const auto slack = node::cli::DemoSlack::open().value();
+  slack->with([](auto& api) {
+    api.users().add({.id = "UANN", .real_name = "Ann Lee", .email = "ann@example.com"});
+    api.users().add({.id = "UGUS", .guest = true, .real_name = "Gus Lee"});
+  });
+  tests::Cluster cluster(slack->url());
+  ASSERT_EQ(cluster.problem(), "");
+  const auto muster = [&](std::vector<std::string> words, int exit_code = 0) {
+    words.insert(words.end(), {"--config", cluster.peers().folder_of(1) / "config.json"});
+    return tests::run_muster(std::move(words), exit_code);
+  };
+  muster({"config", "set", "incident/people/UBOB", "{}"});  // Starts the reading of the members.
+  node::HttpClient browser("127.0.0.1", cluster.peers().admin_port(1), std::chrono::seconds(60));
+  auto admin =
+      node::cli::AdminClient::open({.data = cluster.peers().folder_of(1) / "store"}).value();
+  ASSERT_TRUE(tests::poll_until(
+      [&] { return admin.ask("GET", "/api/v1/people?q=lee").value()["people"].size() == 2; }));
+  ASSERT_TRUE(slack->set_down(true));
+  for (const char* user : {"UANN", "ann lee", "Ann@example.com"}) {
+    const std::string printed = muster({"sign-ins", "link", user});
+    EXPECT_THAT(printed, HasSubstr("signs in Ann Lee (UANN)"));
+    const std::size_t start = printed.find("user-UANN.");
+    const nlohmann::json body{{"link", printed.substr(start, printed.find('\n', start) - start)}};
+    EXPECT_EQ(browser.call({"POST", "/api/v1/session", {{"X-Muster-CSRF", "1"}}, body.dump()})
+                  .value()
+                  .status,
+              200);
+  }
+  EXPECT_THAT(muster({"sign-ins", "link", "gus"}), HasSubstr("only the incidents that they take"));
+  EXPECT_THAT(muster({"sign-ins", "link", "lee"}, 1), AllOf(HasSubstr("UANN"), HasSubstr("UGUS")));
 }
 
 }  // namespace

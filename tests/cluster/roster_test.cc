@@ -6,6 +6,7 @@
 #include <fstream>
 #include <tuple>
 
+#include "node/config/config.h"
 #include "node/os/text_file.h"
 #include "tests/cluster/roster_cluster.h"
 
@@ -193,6 +194,20 @@ TEST(RosterCluster, AJoinerGetsWhatOpensSlackBothWays) {
     EXPECT_EQ(given->text, node::read_text_file(cluster.dir("a") + "/" + name)->text);
     EXPECT_FALSE(given->world_readable);
   }
+}
+
+TEST(RosterCluster, AJoinerGetsTheSettingsForSingleSignOn) {
+  RosterCluster cluster;
+  ASSERT_TRUE(node::write_new_file(cluster.dir("a") + "/sso", "hush\n"));
+  cluster.configure("a", "/oidc", nlohmann::json::parse(R"({"url": "https://id.test",
+      "client_id": "muster", "client_secret_file": "sso", "user_claim": "slack_id"})"));
+  ASSERT_TRUE(cluster.serve("a"));
+  const Ran joined = cluster.join("b", cluster.invite());
+  ASSERT_EQ(joined.code, 0) << joined.output;
+  const std::string config = cluster.dir("b") + "/config.json";
+  EXPECT_EQ(node::load_config(config).value().replica.app.oidc,
+            (slack::OidcSettings{"https://id.test", "muster", "hush", "slack_id", false}));
+  EXPECT_THAT(node::read_text_file(config).value().text, Not(HasSubstr("hush")));
 }
 
 TEST(RosterCluster, EveryBadTokenIsRefusedWithASentenceAndLeavesNothingBehind) {
