@@ -52,10 +52,10 @@ class Listing final : public IndexRead {
     const bool exhausted = find_candidates(index, candidates);
     for (Found& one : candidates) {
       if (!was_paged(one.summary)) continue;
-      if (!query_.empty()) one.matches = query_.find(index.passages(one.name));
-      if (!query_.empty() && one.matches.empty()) continue;
+      if (!query_.empty() && !query_.matches(index.searched_text(one.name))) continue;
       has_more_ = found_.size() == limit_;
       if (has_more_) return true;
+      if (!query_.empty()) one.matches = query_.find(index.passages(one.name));
       found_.push_back(std::move(one));
     }
     return exhausted;

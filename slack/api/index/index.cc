@@ -16,6 +16,7 @@ constexpr std::string_view kOpenEntryRows = "o0";
 constexpr std::string_view kOtherEntryRows = "o1";
 constexpr std::size_t kEntryNameOffset = kOpenEntryRows.size() + sizeof(std::uint64_t);
 constexpr std::string_view kIndexMarkRows = "k";
+constexpr std::string_view kSearchedTextRows = "w";
 constexpr std::string_view kPassageRows = "x";
 constexpr std::string_view kOpenTaskRows = "t";
 constexpr std::size_t kMarksPerIncident = 256;  // Reading these costs as much as indexing one.
@@ -35,7 +36,7 @@ struct IndexMark {
 
 // Raise the leading number when the rows' format or meaning changes.
 std::uint64_t index_basis(const StatusSet& statuses) {
-  std::string basis = "4 " + statuses.initial().name;
+  std::string basis = "5 " + statuses.initial().name;
   for (const Status& status : statuses.all()) {
     if (status.finished) basis.append(" ").append(status.name);
   }
@@ -51,10 +52,12 @@ std::string entry_key_of(const ChannelId& id, const IncidentSummary& summary) {
 // Returns the hash of the rows.
 std::uint64_t store_index_rows(const crdt::LocalRows& rows, const std::string& name,
                                const std::string& entry_key, const IndexedIncident& indexed) {
+  const std::string text = searched_text_of(indexed.passages);
   crdt::ByteWriter entry;
-  entry.short_run(search_filter_of(indexed.passages)).short_run(pack(indexed.summary));
+  entry.short_run(search_filter_of(text)).short_run(pack(indexed.summary));
   const std::pair<std::string, crdt::Bytes> all[] = {
       {entry_key, entry.take()},
+      {std::string(kSearchedTextRows) + name, text},
       {std::string(kPassageRows) + name, pack(indexed.passages)},
       {std::string(kOpenTaskRows) + name,
        indexed.tasks.empty() ? "" : pack(IncidentTasks{indexed.summary, indexed.tasks})}};
@@ -212,11 +215,19 @@ void IncidentIndex::scan_tasks(
   });
 }
 
-std::vector<Passage> IncidentIndex::passages(std::string_view name) {
-  const auto stored = context_.local_rows().get(std::string(kPassageRows).append(name));
-  if (stored) return unpack<std::vector<Passage>>(stored->value_or(""));
+crdt::Bytes IncidentIndex::read_row(std::string_view kind, std::string_view name) {
+  auto stored = context_.local_rows().get(std::string(kind).append(name));
+  if (stored) return std::move(*stored).value_or("");
   start_over();
   return {};
+}
+
+std::string IncidentIndex::searched_text(std::string_view name) {
+  return read_row(kSearchedTextRows, name);
+}
+
+std::vector<Passage> IncidentIndex::passages(std::string_view name) {
+  return unpack<std::vector<Passage>>(read_row(kPassageRows, name));
 }
 
 }  // namespace slack::api

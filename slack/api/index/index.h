@@ -4,7 +4,8 @@
 //
 //   s                           the State
 //   o <group> <age> <incident>  a search filter and an IncidentSummary
-//   x <incident>                the passages to search
+//   w <incident>                the text to search
+//   x <incident>                its passages, to show what matched
 //   t <incident>                the IncidentSummary and the open tasks, if there are any
 //   k <incident>                what was indexed, and the key of its "o" row
 #pragma once
@@ -63,6 +64,8 @@ class IncidentIndex {
   // Like scan(), for the incidents with open tasks whose names sort after `after`.
   void scan_tasks(std::string_view after,
                   const std::function<bool(std::string_view name, const IncidentTasks&)>& visit);
+  // See searched_text_of().
+  [[nodiscard]] std::string searched_text(std::string_view name);
   [[nodiscard]] std::vector<Passage> passages(std::string_view name);
 
  private:
@@ -81,6 +84,8 @@ class IncidentIndex {
   [[nodiscard]] State& state();
   void start_over() { state_ = State{.clearing = true}; }
   void clear_some();
+  // Returns "" for a row that is missing or corrupt. The latter makes the index start over.
+  [[nodiscard]] crdt::Bytes read_row(std::string_view kind, std::string_view name);
   [[nodiscard]] crdt::Result<void> follow_log(std::size_t count, const StatusSet& statuses);
   // Indexes the incidents again whose records have expired.
   [[nodiscard]] crdt::Result<void> expire_some(std::size_t count, const StatusSet& statuses);

@@ -1,7 +1,9 @@
 #include "slack/api/index/search_text.h"
 
 #include <algorithm>
-#include <bit>
+#include <array>
+#include <bitset>
+#include <cstring>
 
 #include "crdt/base/hash64.h"
 #include "slack/incident/grammar/verbs.h"
@@ -15,9 +17,10 @@
 namespace slack::api {
 namespace {
 
-// With three to six bits for each run, a quarter of the bits or less are set. A word of six letters
-// then passes fewer than 1% of the filters that lack it.
-constexpr std::size_t kFilterBitsPerRun = 3;
+// Each run sets two bits, so a third of the bits are set. A run then passes one in nine of the
+// filters that lack it.
+constexpr std::size_t kFilterBitsPerRun = 5;
+constexpr std::size_t kRunBytesMax = 3;
 constexpr std::size_t kFilterBytesMax = 8 << 10;
 constexpr std::size_t kExcerptWordsBefore = 6;
 constexpr std::size_t kExcerptBytesMax = 200;
@@ -27,14 +30,28 @@ std::string searched_text(const Passage& passage) {
   return plain ? casefold(passage.markup) : casefold(plain_text(passage.markup));
 }
 
-void add_run_hashes(std::string_view text, std::vector<std::uint32_t>& hashes) {
-  std::uint32_t run = 0;
+// Calls `visit` with the hash of each run of one to kRunBytesMax bytes within a word.
+void for_each_run_hash(std::string_view text, const auto& visit) {
+  std::uint64_t recent = 0;
   std::size_t length = 0;
   for (const char c : text) {
-    run = (run << 8 | static_cast<unsigned char>(c)) & 0xff'ffff;
-    length = c == ' ' ? 0 : length + 1;
-    if (length >= 3) hashes.push_back(static_cast<std::uint32_t>(crdt::mix64(run)));
+    recent = recent << 8 | static_cast<unsigned char>(c);
+    length = c == ' ' ? 0 : std::min(length + 1, kRunBytesMax);
+    for (std::size_t bytes = 1; bytes <= length; ++bytes) {
+      const std::uint64_t top = std::uint64_t{1} << 8 * bytes;
+      visit(crdt::mix64(top | (recent & (top - 1))));
+    }
   }
+}
+
+// Returns the positions of a run's bits in a filter of this many bytes.
+std::array<std::size_t, 2> filter_bits_of(std::uint64_t hash, std::size_t bytes) {
+  return {(hash >> 32) * bytes * 8 >> 32, (hash & 0xffff'ffff) * bytes * 8 >> 32};
+}
+
+// Several times faster than find() if the word's first letter is frequent.
+bool has_searched_word(std::string_view text, std::string_view word) {
+  return ::memmem(text.data(), text.size(), word.data(), word.size()) != nullptr;
 }
 
 }  // namespace
@@ -80,17 +97,20 @@ std::vector<Passage> passages_of(const ChannelId& id, const crdt::Document& docu
   return passages;
 }
 
-std::string search_filter_of(const std::vector<Passage>& passages) {
-  std::vector<std::uint32_t> hashes;
-  for (const Passage& passage : passages) add_run_hashes(searched_text(passage), hashes);
-  std::ranges::sort(hashes);
-  hashes.erase(std::unique(hashes.begin(), hashes.end()), hashes.end());
-  const std::size_t bytes = std::bit_ceil(hashes.size() * kFilterBitsPerRun / 8 + 1);
-  std::string filter(std::min(bytes, kFilterBytesMax), '\0');
-  for (const std::uint32_t hash : hashes) {
-    char& byte = filter[(hash >> 3) & (filter.size() - 1)];
-    byte = static_cast<char>(byte | 1 << (hash & 7));
-  }
+std::string searched_text_of(const std::vector<Passage>& passages) {
+  std::string text;
+  for (const Passage& passage : passages) text.append(searched_text(passage)).append(" ");
+  return text;
+}
+
+std::string search_filter_of(std::string_view text) {
+  std::bitset<kFilterBytesMax * 8> seen;  // Counts the different runs closely enough.
+  for_each_run_hash(text, [&](std::uint64_t hash) { seen[hash % seen.size()] = true; });
+  std::string filter(std::min(seen.count() * kFilterBitsPerRun / 8 + 1, kFilterBytesMax), '\0');
+  for_each_run_hash(text, [&](std::uint64_t hash) {
+    for (const std::size_t bit : filter_bits_of(hash, filter.size()))
+      filter[bit / 8] = static_cast<char>(filter[bit / 8] | 1 << bit % 8);
+  });
   return filter;
 }
 
@@ -99,13 +119,22 @@ SearchQuery::SearchQuery(std::string_view text) {
   for (const std::string_view word : grammar::split(folded, ' ')) {
     if (!word.empty()) words_.emplace_back(word);
   }
-  add_run_hashes(folded, hashes_);
+  for_each_run_hash(folded, [&](std::uint64_t hash) { hashes_.push_back(hash); });
 }
 
 bool SearchQuery::may_match(std::string_view filter) const {
-  return !filter.empty() && std::ranges::all_of(hashes_, [&](std::uint32_t hash) {
-    return (filter[(hash >> 3) & (filter.size() - 1)] & 1 << (hash & 7)) != 0;
-  });
+  if (filter.empty()) return false;
+  for (const std::uint64_t hash : hashes_) {
+    for (const std::size_t bit : filter_bits_of(hash, filter.size())) {
+      if ((filter[bit / 8] & 1 << bit % 8) == 0) return false;
+    }
+  }
+  return true;
+}
+
+bool SearchQuery::matches(std::string_view text) const {
+  return std::ranges::all_of(
+      words_, [&](const std::string& word) { return has_searched_word(text, word); });
 }
 
 std::vector<Passage> SearchQuery::find(const std::vector<Passage>& passages) const {
@@ -113,7 +142,7 @@ std::vector<Passage> SearchQuery::find(const std::vector<Passage>& passages) con
   std::vector<Passage> found;
   for (const Passage& passage : passages) {
     const std::string text = searched_text(passage);
-    const auto occurs = [&](std::string_view word) { return text.find(word) != std::string::npos; };
+    const auto occurs = [&](std::string_view word) { return has_searched_word(text, word); };
     if (std::erase_if(missing, occurs) > 0) found.push_back(passage);
     if (missing.empty()) return found;
   }

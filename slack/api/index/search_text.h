@@ -30,8 +30,10 @@ struct Passage {
                                                const IncidentSummary& summary,
                                                const History& history);
 
-// Returns a Bloom filter of all runs of three bytes in the case-folded passages.
-[[nodiscard]] std::string search_filter_of(const std::vector<Passage>& passages);
+// Returns the passages as one case-folded plain text.
+[[nodiscard]] std::string searched_text_of(const std::vector<Passage>& passages);
+// Returns a Bloom filter of all runs of up to three bytes in a result of searched_text_of().
+[[nodiscard]] std::string search_filter_of(std::string_view text);
 
 // Words that must all occur in an incident, also as parts of longer words.
 class SearchQuery {
@@ -42,6 +44,8 @@ class SearchQuery {
   [[nodiscard]] bool empty() const { return words_.empty(); }
   // Never false for the filter of passages that match.
   [[nodiscard]] bool may_match(std::string_view filter) const;
+  // `text` is a result of searched_text_of().
+  [[nodiscard]] bool matches(std::string_view text) const;
   // Returns a passage for each word, without repeats, or none unless all words occur.
   [[nodiscard]] std::vector<Passage> find(const std::vector<Passage>& passages) const;
   // Shortens plain text to the part around the first word that it has.
@@ -49,7 +53,7 @@ class SearchQuery {
 
  private:
   std::vector<std::string> words_;  // Case-folded.
-  std::vector<std::uint32_t> hashes_;
+  std::vector<std::uint64_t> hashes_;
 };
 
 }  // namespace slack::api
