@@ -44,8 +44,10 @@ void for_each_run_hash(std::string_view text, const auto& visit) {
   }
 }
 
-// Returns the positions of a run's bits in a filter of this many bytes.
-std::array<std::size_t, 2> filter_bits_of(std::uint64_t hash, std::size_t bytes) {
+// Returns the positions of a run's bits in a filter of this many bytes. The size is a salt. Without
+// one, a run that shares its bits with frequent runs would pass nearly all filters.
+std::array<std::size_t, 2> filter_bits_of(std::uint64_t run, std::size_t bytes) {
+  const std::uint64_t hash = crdt::mix64(run + bytes);
   return {(hash >> 32) * bytes * 8 >> 32, (hash & 0xffff'ffff) * bytes * 8 >> 32};
 }
 
