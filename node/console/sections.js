@@ -43,7 +43,8 @@ const SECTIONS = [
 ];
 
 /** @param {User} user */
-export const sectionsOf = ({ role }) => SECTIONS.filter(({ roles }) => roles?.includes(role) ?? true);
+export const sectionsOf = ({ role }) =>
+  SECTIONS.filter(({ roles }) => roles?.includes(role) ?? true);
 
 /** @param {Route} route */
 export const sectionAt = ({ parts }) =>

@@ -11,10 +11,11 @@ const TITLE = "DiskFull: db-3 is full";
 const USED = "This link has expired or has been used";
 
 let world, demo, mailpit, balancer, path, bob, lee;
+let apiPeer = 1;
 
 before(async () => {
   mailpit = await Mailpit.start();
-  balancer = await startBalancer((url) => demo.url(url.startsWith("/paging/") ? 2 : 1) + url);
+  balancer = await startBalancer((url) => demo.url(url.startsWith("/paging/") ? 2 : apiPeer) + url);
   world = await World.start({
     admin: { public_url: balancer.url },
     paging: { public_url: balancer.url, email: mailpit.settings },
@@ -110,6 +111,22 @@ test("two people edit the postmortem across a partition, and neither text is los
   const { impact } = (await demo.api(1, "GET", `${path}/postmortem?format=sections`)).sections;
   assert.equal(impact.texts.length, 1);
   assert.deepEqual(impact.text.split("\n\n").sort(), texts.toSorted());
+});
+
+test("an edit of a version that the peer does not know is kept beside the others", async () => {
+  await lee.go(`${path}/postmortem`);
+  await demo.type("cut 1 3", "cut 2 3");
+  await demo.api(1, "PATCH", `${path}/postmortem`, { cause: "Logs filled the disk." });
+  await demo.api(3, "PATCH", `${path}/postmortem`, { cause: "Rotation was off." });
+  await bob.press("Edit the cause");
+  await bob.fill("Cause", "Debug logs filled the disk.");
+  apiPeer = 3;
+  await bob.press("Save");
+  await bob.sees("2 versions were written at the same time.", "Cause");
+  await lee.sees("Debug logs filled the disk.", "Cause");
+  await lee.sees("Rotation was off.", "Cause");
+  apiPeer = 1;
+  await demo.type("heal");
 });
 
 test("a link is requested without learning whether the address is known", async () => {

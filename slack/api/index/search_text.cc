@@ -117,7 +117,11 @@ std::string search_filter_of(std::string_view text) {
 }
 
 SearchQuery::SearchQuery(std::string_view text) {
-  const std::string folded = casefold(text);
+  std::string folded = casefold(text);
+  for (const std::string_view quote : {"\"", "“", "”"}) {
+    for (std::size_t at = folded.find(quote); at != folded.npos; at = folded.find(quote))
+      folded.replace(at, quote.size(), " ");
+  }
   for (const std::string_view word : grammar::split(folded, ' ')) {
     if (!word.empty()) words_.emplace_back(word);
   }

@@ -20,6 +20,27 @@ void set_section(Draft& draft, const FieldId& id, const std::string& markup) {
   draft.set(id, markup);
 }
 
+// Slack's code blocks can begin and end within a line. Markdown's cannot, and would then hide the
+// first line of code and run to the end of the section.
+std::string with_markdown_fences(std::string_view text) {
+  constexpr std::string_view kFence = "```";
+  std::string out;
+  bool open = false;
+  const auto add_fence = [&] {
+    out.append(out.empty() || out.ends_with('\n') ? "" : "\n").append(kFence);
+    open = !open;
+  };
+  for (std::size_t at = text.find(kFence); at != text.npos; at = text.find(kFence)) {
+    out += text.substr(0, at);
+    add_fence();
+    text.remove_prefix(std::min(text.find_first_not_of('`', at), text.size()));
+    if (!text.empty() && !text.starts_with('\n')) out += '\n';
+  }
+  out += text;
+  if (open) add_fence();
+  return out;
+}
+
 }  // namespace
 
 void add_to_postmortem(Draft& draft, const AddToPostmortem& add) {
@@ -28,7 +49,7 @@ void add_to_postmortem(Draft& draft, const AddToPostmortem& add) {
   const std::string before = crdt::planted(crdt::Bug::kPostmortemVersionDropped)
                                  ? std::string(draft.field(id).value())
                                  : draft.value(id);
-  set_section(draft, id, before.empty() ? add.text : before + "\n\n" + add.text);
+  set_section(draft, id, before + (before.empty() ? "" : "\n\n") + with_markdown_fences(add.text));
 }
 
 FieldVersion section_version(const crdt::Document& document, std::string_view section) {

@@ -137,7 +137,7 @@ constexpr Verb kVerbTable[] = {
     {Section::kOther, Shape::kHealth, "health", "", "health",
      "Show the state of the Muster cluster."},
     {Section::kOther, Shape::kWeb, "web", "", "web", "Get a personal link to the web console.",
-     "The console works while Slack is down, so sign in before you need it."},
+     "The console keeps working while Slack is down."},
     {Section::kOther, Shape::kTopic, "help ?", "usage commands man info", "help [VERB]",
      "Show help."}};
 

@@ -174,7 +174,7 @@ function sampleWebhooks() {
   ];
 }
 
-// The demo has no events of past weeks and no webhooks, so the page gets made-up responses for these.
+// The demo has no old events and no webhooks, so the page gets made-up responses for these.
 export async function showSampleFigures(page) {
   const models = sampleModels();
   const builtIn = { name: "stats", state: "live", built_in: true };

@@ -25,7 +25,8 @@ const dayIn = (days) => localInputText(new Date(Date.now() + days * 86_400_000))
 export function dueLabel(task) {
   if (!task.due) return null;
   const day = shortDay(task.due);
-  const overdue = task.due < dayIn(0) && !("finished" in task && task.finished);
+  const today = new Date().toISOString().slice(0, 10); // In UTC, as on the peers.
+  const overdue = task.due < today && !("finished" in task && task.finished);
   return overdue ? badge("danger", `Overdue: ${day}`) : h("span.nowrap", `Due ${day}`);
 }
 

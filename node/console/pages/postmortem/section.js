@@ -1,5 +1,6 @@
 // One section of a postmortem: its text, its editor, and its concurrent versions.
 
+import { asApiError } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
 import { submitOnControlEnter } from "../../ui/draft.js";
 import { titleOf } from "../../ui/format.js";
@@ -105,14 +106,28 @@ export class SectionCard {
     );
   }
 
+  /**
+   * A peer does not know the version if it is behind, or if the incident has been merged into
+   * another. The text is then saved beside all others.
+   * @param {string} text
+   * @param {string} version
+   */
+  async #send(text, version) {
+    /** @param {string} seen */
+    const save = (seen) => this.#save({ [this.name]: text, versions: { [this.name]: seen } });
+    await save(version).catch((caught) => {
+      if (asApiError(caught).status !== 409) throw caught;
+      return save("");
+    });
+  }
+
   /** @param {PostmortemSection} section */
   #editor(section) {
     const draft = this.#draft;
     const version = JSON.parse(this.#base.text);
     const close = () => (this.#base.text = "");
     /** @param {string} text */
-    const send = (text) =>
-      this.#save({ [this.name]: text, versions: { [this.name]: version } }).then(close);
+    const send = (text) => this.#send(text, version).then(close);
     /** @param {HTMLElement} element */
     const hook = (element) => {
       if (this.#focus) element.focus();

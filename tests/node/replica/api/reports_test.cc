@@ -118,6 +118,7 @@ TEST(ApiSearch, ShowsWhatMatched) {
               ElementsAre("postmortem cause: a heron & a cable", "update : badger is back"));
   EXPECT_THAT(search_matches(team, "walrus"),
               ElementsAre(AllOf(HasSubstr("alert :"), HasSubstr("walrus-7"))));
+  EXPECT_THAT(search_matches(team, "%22otter+cache%22"), SizeIs(1));
   for (const char* words : {"heron+walrus", "amp", "giraffe"})
     EXPECT_THAT(search_matches(team, words), IsEmpty()) << words;
 

@@ -248,6 +248,15 @@ TEST_F(ApiPostmortem, CommandsAppendAndCanBeUndone) {
   EXPECT_THAT(team.read(incident)["tasks"], IsEmpty());
 }
 
+TEST_F(ApiPostmortem, ACodeBlockFromSlackKeepsItsFirstLineAndEnds) {
+  team.ir("cause: the log said ```pool exhausted\nretrying``` twice");
+  team.ir("cause: ```unclosed");
+  team.ir("cause: a deploy");
+  EXPECT_EQ(section("cause")["texts"][0]["html"],
+            "<p>the log said</p>\n<pre><code>pool exhausted\nretrying\n</code></pre>\n"
+            "<p>twice</p>\n<pre><code>unclosed\n</code></pre>\n<p>a deploy</p>\n");
+}
+
 TEST_F(ApiPostmortem, ACommandJoinsTheVersionsThatCommandsLeftInAPartition) {
   team.ir("impact: a");
   team.split_off(2);
