@@ -32,7 +32,7 @@ Findings check_stored_keys(const nlohmann::json& response) {
   Findings findings;
   for (const nlohmann::json& entry : child(response, "keys")) {
     const std::string key = string_at(entry, "key");
-    if (app_hooks().reads(key)) continue;
+    if (app_hooks().reads(key) || key == kAppliedKey) continue;
     findings.push_back({"unknown-key", "Muster does not read the stored key " + key,
                         "If its name is misspelled, set the right key. Then delete this one with "
                         "`muster config delete`",

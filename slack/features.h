@@ -9,6 +9,8 @@
 
 namespace slack {
 
+inline constexpr std::string_view kAppliedKey = "incident/applied";  // Describes the last apply.
+
 // Each webhook endpoint adds a feature.
 [[nodiscard]] Features make_features(const std::vector<WebhookEndpoint>& webhooks = {});
 

@@ -17,7 +17,6 @@
 namespace node {
 namespace {
 
-constexpr std::string_view kAppliedKey = "incident/applied";  // Describes the last apply.
 constexpr std::size_t kApplyUserBytesMax = 24;  // With a token's name, fits an author.
 constexpr std::size_t kApplyNoteBytesMax = 500;
 
@@ -92,7 +91,7 @@ crdt::Result<std::uint64_t> store_plan(AdminContext& context, const AdminRequest
   }
   const auto seconds =
       std::chrono::floor<std::chrono::seconds>(context.now.wall.time_since_epoch());
-  plan.changes.push_back({.key = std::string(kAppliedKey),
+  plan.changes.push_back({.key = std::string(slack::kAppliedKey),
                           .after = {{"by", author},
                                     {"at", seconds.count()},
                                     {"file", request.query.at("file")},
@@ -150,7 +149,7 @@ crdt::Result<std::vector<std::string>> config_warnings(AdminContext& context,
     return plan ? plan->warnings : std::vector{plan.error().message};
   }
   const bool reserved = slack::to_lower(key).starts_with("incident/");
-  if (!reserved || key == kAppliedKey) return {};
+  if (!reserved || key == slack::kAppliedKey) return {};
   return std::vector{unknown_key_warning(key)};
 }
 
