@@ -6,6 +6,7 @@
 #include "slack/directory/member_list.h"
 #include "slack/feature/sign_in.h"
 #include "slack/inbound/slash_command.h"
+#include "slack/oncall/admission.h"
 #include "slack/oncall/roster.h"
 #include "slack/users/lookup.h"
 #include "slack/work/queue.h"
@@ -76,13 +77,15 @@ class DirectoryFeature final : public Feature {
     };
     // These sessions are refused already, and must not return with a reactivation.
     if (oncall::Roster(*context_).is_deactivated(user)) return revoke();
+    // Such a session began while Slack had said nothing about its user, who was in `people`.
+    const bool unconfirmed = std::ranges::any_of(
+        sessions, [](const SignIn& one) { return one.caller.team.empty() && !one.caller.guest; });
+    const auto admitted = oncall::admit_user(*context_, user);
+    if (unconfirmed && admitted && admitted->guest) return revoke();
     if (!signed_in_->at(user).begun) {
       if (!context_->owner_rank(kDirectoryOwnerKey).working) return retry(user);
       if (!context_->owns(kDirectoryOwnerKey)) return;
     }
-    // Such a session began while Slack had said nothing about its user.
-    const bool unconfirmed = std::ranges::any_of(
-        sessions, [](const SignIn& one) { return one.caller.team.empty() && !one.caller.guest; });
     const auto look_up = [this, user, revoke, unconfirmed](const std::string& installation) {
       if (installation.empty()) return retry_lookup(user);
       users::lookup(*context_, {installation, user}, [=, this](const users::Answer& answer) {

@@ -21,6 +21,13 @@ constexpr std::chrono::seconds kMemberListRetry{30};
 constexpr std::chrono::seconds kMemberListOwnerPoll{2};
 constexpr int kMembersPerPage = 200;  // As Slack recommends.
 
+// Single sign-on needs the addresses, which Slack sends only once the app has their scope.
+bool needs_addresses(const AppSettings& settings) {
+  return !settings.oidc.issuer.empty() && settings.oidc.user_claim.empty();
+}
+
+std::string with_addresses_path(const std::string& workspace) { return workspace + "/addresses"; }
+
 }  // namespace
 
 void MemberList::hurry() {
@@ -52,7 +59,9 @@ void MemberList::start_round() {
     }
     const auto lists = context_.copy_of(kMemberListsKey);
     for (const std::string& workspace : all) {
-      const crdt::Leaf* last = lists && !workspace.empty() ? lists->winner(workspace) : nullptr;
+      const std::string path =
+          needs_addresses(context_.settings()) ? with_addresses_path(workspace) : workspace;
+      const crdt::Leaf* last = lists && !workspace.empty() ? lists->winner(path) : nullptr;
       const bool fresh = last != nullptr &&
                          std::chrono::abs(context_.slack_time() -
                                           unpack<crdt::WallTime>(last->value)) < kMemberListEvery;
@@ -90,6 +99,7 @@ void MemberList::take_page(const ApiOutcome& outcome) {
   for (const nlohmann::json& user : child(page, "members")) {
     const std::string id = string_at(user, "id");
     if (true_at(user, "is_bot") || id == "USLACKBOT") continue;
+    has_addresses_ |= !string_at(child(user, "profile"), "email").empty();
     const bool has_room = !true_at(user, "deleted") && ++members_ <= kMembersMax;
     // A user who is in `people` but not in the directory would sign in as a full member.
     if (has_room || users::find_person(context_, id, workspace) ||
@@ -99,14 +109,17 @@ void MemberList::take_page(const ApiOutcome& outcome) {
   cursor_ = string_at(child(page, "response_metadata"), "next_cursor");
   if (!cursor_.empty()) return;
   members_ = 0;
+  const bool had_addresses = std::exchange(has_addresses_, false);
   unread_.pop_back();
   if (unread_.empty()) next_round_ = context_.now().steady + kMemberListCheckEvery;
   if (outcome.verdict != ApiVerdict::kDone) {
     return context_.warn("Slack refused to list the members of " + workspace + ": " +
                          outcome.error);
   }
-  context_.update(kMemberListsKey, context_.slack_time(),
-                  [&](crdt::Edit& edit) { edit.write(workspace, pack(context_.slack_time())); });
+  context_.update(kMemberListsKey, context_.slack_time(), [&](crdt::Edit& edit) {
+    edit.write(workspace, pack(context_.slack_time()));
+    if (had_addresses) edit.write(with_addresses_path(workspace), pack(context_.slack_time()));
+  });
 }
 
 }  // namespace slack::directory

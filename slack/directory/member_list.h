@@ -38,7 +38,8 @@ class MemberList {
   bool calling_ = false;
   std::vector<std::string> unread_;  // The workspaces of this round. The last is being read.
   std::string cursor_;
-  std::size_t members_ = 0;  // Read so far from that workspace.
+  std::size_t members_ = 0;     // Read so far from that workspace.
+  bool has_addresses_ = false;  // Whether one of those members had an e-mail address.
 };
 
 }  // namespace slack::directory

@@ -137,8 +137,16 @@ class RosterReview {
   void review_links() {
     const AppSettings& settings = peer_.settings;
     const bool has_links = used_.size() > used_.count(Channel::kSlack);
-    if (!has_links || !settings.paging.public_url.empty() || !settings.public_url.empty()) return;
-    if (!settings.console_url.starts_with("http://")) return;
+    if (!has_links || !settings.console_url.starts_with("http://")) return;
+    const std::string& links =
+        settings.paging.public_url.empty() ? settings.public_url : settings.paging.public_url;
+    if (links.starts_with("https://")) {
+      add({"no-console-url",
+           "Signing in from a page leads to " + settings.console_url +
+               ", which a phone probably cannot reach",
+           "Publish the console over TLS, and set admin.public_url on every peer", false});
+    }
+    if (!links.empty()) return;
     add({"no-public-url",
          "The links and buttons in pages lead to " + settings.console_url +
              ", which a phone probably cannot reach",

@@ -6,8 +6,10 @@
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
 #include "slack/feature/shared_config.h"
+#include "slack/feature/sign_in.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/json/json_reader.h"
+#include "slack/text/ascii.h"
 
 namespace slack::oncall {
 namespace {
@@ -175,6 +177,23 @@ std::vector<Contact> Roster::contacts(const std::string& user) {
 bool Roster::is_deactivated(const std::string& user) {
   const auto since = person(user).deactivated;
   return since && *since <= peer_.now;
+}
+
+bool Roster::belongs_to(const std::string& user, const std::string& address) {
+  const std::string quoted = to_lower(json_text(address));
+  const std::string prefix = config_key_of(kPeopleKeys, "");
+  bool listed = false;
+  for (const std::string& key : peer_.document_keys(prefix)) {
+    if (to_lower(listed_contacts(config_value(read(key)))).find(quoted) == std::string::npos)
+      continue;
+    if (key != prefix + user) return false;
+    listed = true;
+  }
+  const crdt::Document own = read(person_key(user));
+  const crdt::Leaf* chosen = own.winner(kOwnContactsPath);
+  if (listed || chosen == nullptr) return listed;
+  return !is_revoked(read(Credential{subject_of({.user = user}), {}}.key()),
+                     crdt::WallTime(std::chrono::microseconds(chosen->rank.micros)));
 }
 
 bool Roster::may_override(const std::string& user, const Schedule& schedule) {

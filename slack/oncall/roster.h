@@ -77,6 +77,11 @@ class Roster {
   // The contacts to page: with a Slack DM unless one is listed, and none after a deactivation.
   [[nodiscard]] std::vector<Contact> contacts(const std::string& user);
 
+  // Whether the address of one of the user's contacts may be sent a sign-in. It may not if an
+  // operator has listed it for someone else, or if the user chose it before their sign-ins were
+  // revoked, because whoever had their session could have done that.
+  [[nodiscard]] bool belongs_to(const std::string& user, const std::string& address);
+
   // Whether an operator has listed the user in `people` or in a layer of the schedule.
   [[nodiscard]] bool may_override(const std::string& user, const Schedule& schedule);
   // Whether the user may see schedules and page. If any workspace can install the app, that is

@@ -31,6 +31,9 @@ TEST_F(Upgrade, KeepsTheIncidentsAlertsPersonasModelsAndSignInsOfTheRelease) {
           R"({"models": {"declared": {"events": "incident.declared", "aggregate": "count"}}})")));
   PersonaDriver personas(cluster, *slack);
   personas.enroll(0, "UANN");
+  await(cluster, "Slack to confirm that the channel is public", [&] {
+    return call(0, {"GET", "/api/v1/incidents/T1/C1", browser}).status == 200;
+  });
   await_convergence(cluster);
   const std::string timeline = cluster.reply(0, "C1", "timeline");
   ASSERT_THAT(timeline, testing::HasSubstr("seen at noon"));

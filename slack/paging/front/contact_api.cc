@@ -68,6 +68,7 @@ RouteResponse put_contacts(const OnCallRequest& call) {
   if (!store_contacts(call.context, *user, person->contacts)) {
     return error_response(503, "this peer could not store the change; try another peer");
   }
+  call.request.audit({"contacts.set", *user});
   return contacts_response(call, *user);
 }
 

@@ -142,6 +142,7 @@ void LinkRequests::send_link(const std::string& user, const std::string& address
     return comparable_address(one.address) == address && can_send(context_, one.channel);
   });
   if (contact == contacts.end() || !admit_user(context_, user)) return;
+  if (!roster.belongs_to(user, contact->address)) return;
   const Recipient recipient{user, *contact};
   if (wait_for_cap(context_, recipient, Cap::kSignIns)) return;
   count_toward_cap(context_, recipient, Cap::kSignIns);

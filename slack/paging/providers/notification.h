@@ -38,6 +38,8 @@ struct Notification {
   std::string token{};     // Acknowledges the subjects.
   std::string code{};      // Does the same in a reply by SMS.
   bool signs_in = false;   // The token also signs the user in.
+  // Replaces a token that signs in, in addresses that the provider calls and proxies may log.
+  std::string report_token{};
 
   // Whether the user has asked for this message in order to sign in.
   [[nodiscard]] bool is_only_sign_in() const { return signs_in && subjects.empty(); }

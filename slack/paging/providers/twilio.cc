@@ -67,7 +67,9 @@ HttpCall twilio_call(const PagingSettings& settings, const Notification& notific
   const bool text = notification.contact.channel == Channel::kSms;
   const bool callbacks = takes_callbacks(settings, notification) && !notification.is_only_sign_in();
   const std::string report =
-      notification.link(kDeliveryReportPath) + '&' + form_encode("route", notification.route);
+      notification.base_url + std::string(kDeliveryReportPath) +
+      "?t=" + (notification.signs_in ? notification.report_token : notification.token) + '&' +
+      form_encode("route", notification.route);
   HttpCall call = form_call(
       twilio.url + "/2010-04-01/Accounts/" + twilio.user +
           (text ? "/Messages.json" : "/Calls.json"),

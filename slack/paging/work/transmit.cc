@@ -8,6 +8,7 @@
 #include "slack/incident/view/message_builder.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/json/json_reader.h"
+#include "slack/oncall/roster.h"
 #include "slack/outbound/block_kit.h"
 #include "slack/outbound/markup.h"
 #include "slack/paging/work/tickets.h"
@@ -43,13 +44,17 @@ PageWording wording_of(const std::vector<FoundPage>& pages) {
 Notification notification_of(FeatureContext& context, const std::string& id,
                              const Recipient& recipient, const std::vector<FoundPage>& pages) {
   Notification notification{id, recipient.user, recipient.contact, recipient.route()};
-  notification.signs_in = !pages.empty() && is_personal(recipient.contact);
+  notification.signs_in =
+      !pages.empty() && is_personal(recipient.contact) &&
+      oncall::Roster(context).belongs_to(recipient.user, recipient.contact.address);
   Ticket ticket{recipient.user, {}, notification.signs_in ? kPageSignInMinutes : 0};
   for (const FoundPage& one : pages) {
     ticket.pages.push_back({one.incident, one.page ? one.page->id : ""});
     notification.subjects.push_back({one.incident.name(), ticket.pages.back().page});
   }
   notification.token = issue_token(context, ticket);
+  ticket.sign_in_minutes = 0;
+  if (notification.signs_in) notification.report_token = issue_token(context, ticket);
   notification.code = reply_code(pages.empty() ? "" : ticket.pages.front().page);
   notification.base_url = public_base_url(context.settings());
   if (!pages.empty()) {

@@ -28,10 +28,8 @@ node::HttpRequest ApiTeam::request(const std::string& method, const std::string&
   return http;
 }
 
-Answer ApiTeam::call(const std::string& method, const std::string& path, const json& body,
-                     const Via& via) {
-  const node::HttpRequest http = request(method, path, body, via);
-  node::HttpReply reply = cluster.ask(via.peer, http);
+void log_exchange(const std::string& method, const std::string& path, const json& body,
+                  const node::HttpReply& reply) {
   if (const char* log = std::getenv("MUSTER_API_LOG"); log != nullptr && !path.starts_with("//")) {
     std::ofstream(log, std::ios::app) << slack::json_text({{"method", method},
                                                            {"target", path},
@@ -41,6 +39,13 @@ Answer ApiTeam::call(const std::string& method, const std::string& path, const j
                                                            {"body", reply.body}})
                                       << '\n';
   }
+}
+
+Answer ApiTeam::call(const std::string& method, const std::string& path, const json& body,
+                     const Via& via) {
+  const node::HttpRequest http = request(method, path, body, via);
+  node::HttpReply reply = cluster.ask(via.peer, http);
+  log_exchange(method, path, body, reply);
   json parsed = json::parse(reply.body, nullptr, false);
   return {reply.status, std::move(parsed), std::move(reply)};
 }

@@ -58,4 +58,8 @@ class ApiTeam : public incident::Team {
   }
 };
 
+// Records an exchange for the check against the OpenAPI document, if that is running.
+void log_exchange(const std::string& method, const std::string& path, const nlohmann::json& body,
+                  const node::HttpReply& reply);
+
 }  // namespace tests::api

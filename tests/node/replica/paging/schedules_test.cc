@@ -73,6 +73,17 @@ TEST(Schedules, WarnWhenLinksLeadToTheAdminListener) {
   EXPECT_THAT(Pager().read("/on-call/warnings").dump(), Not(HasSubstr("no-public-url")));
 }
 
+TEST(Schedules, WarnWhenOnlyTheConsoleHasNoPublicAddress) {
+  alerts::Desk team([](slack::AppSettings& app) {
+    app.paging.public_url = "https://page.example.com";
+    app.console_url = "http://127.0.0.1:8081";
+  });
+  json file = kPrimary;
+  file["people"]["U1"]["contacts"] = json::parse(R"([{"email": "ann@example.com"}])");
+  team.write("POST", "//apply", file);
+  EXPECT_THAT(team.read("/on-call/warnings").dump(), HasSubstr("no-console-url"));
+}
+
 TEST(Schedules, TheNewestOverrideWinsAndTheOlderOneResumes) {
   Pager team(kPrimary);
   const auto in = [&](std::chrono::hours time) { return slack::timestamp_text(team.now() + time); };

@@ -90,7 +90,9 @@ node::HttpReply Entrance::visit(const std::string& path, const api::Via& via) {
   wait(1s);
   const node::HttpReply* reply = cluster.reply(via.peer, exchange);
   EXPECT_NE(reply, nullptr) << path;
-  return reply == nullptr ? node::HttpReply() : *reply;
+  if (reply == nullptr) return {};
+  api::log_exchange("GET", path, {}, *reply);
+  return *reply;
 }
 
 std::string Entrance::by_provider(const std::string& address) {

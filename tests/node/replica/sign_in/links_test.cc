@@ -105,6 +105,41 @@ TEST(ApiPageLink, SignsInOnlyThroughAPersonalContact) {
   EXPECT_EQ(team.by_token(team.token("ntfy")), "");
 }
 
+TEST(ApiPageLink, IsNotInTheAddressOfADeliveryReport) {
+  Entrance team(listing("U1", R"([{"sms": "+15005550001"}])"));
+  const std::string token = team.page("sms");
+  const std::string report = team.last("sms").fields.at("StatusCallback");
+  const std::size_t start = report.find("?t=") + 3;
+  EXPECT_EQ(team.by_token(report.substr(start, report.find('&') - start)), "");
+  EXPECT_EQ(team.standing(team.by_token(token)), "member");
+}
+
+TEST(ApiPageLink, SignsNobodyInThroughAnAddressThatIsListedForSeveralPeople) {
+  json shared = listing("U1", R"([{"email": "team@example.com"}])");
+  shared.merge_patch(listing("U2", R"([{"email": "Team@example.com"}])"));
+  Entrance team(shared);
+  team.ask_for_link("team@example.com");
+  EXPECT_THAT(team.received(), IsEmpty());
+  EXPECT_EQ(team.by_token(team.page()), "");
+}
+
+TEST(ApiLinkRequest, IgnoresContactsThatWereChosenBeforeARevocation) {
+  Entrance team;
+  const std::string contacts =
+      R"({"contacts": [{"email": "ann@example.com"}, {"email": "eve@example.com"}]})";
+  team.write("PUT", "/people/U1/contacts", contacts);
+  EXPECT_THAT(team.read("//audit?action=contacts.set")["entries"], SizeIs(1));
+  team.wait(2s);
+  team.write("DELETE", "/sign-ins/user-U1?wait=all", {});
+  team.wait(2s);
+  team.ask_for_link("eve@example.com");
+  team.ask_for_link("ann@example.com");
+  EXPECT_THAT(team.received(), ElementsAre("email ann@example.com"));
+  team.write("PUT", "/people/U1/contacts", contacts);
+  team.ask_for_link("eve@example.com");
+  EXPECT_THAT(team.received(), Contains("email eve@example.com"));
+}
+
 TEST(ApiLinkRequest, HasOneResponseWhetherOrNotALinkIsSent) {
   Entrance team(listing("U1", R"([{"email": "ann@example.com"}, {"ntfy": "ann"},
                                   {"webhook": "a-label-of-more-than-twenty-letters"}])"));

@@ -144,6 +144,17 @@ TEST(ApiSession, OfAUserWhomSlackNeverDescribedIsAMembersOnlyIfAnOperatorListsTh
   EXPECT_EQ(team.by_provider("own@example.com"), "");  // Nobody has verified that address.
 }
 
+TEST(ApiSession, ThatRestsOnAnOperatorsListEndsWhenItsUserIsRemovedFromIt) {
+  Entrance team(listing("U8", R"([{"email": "listed@example.com"}])"));
+  team.outage = true;
+  const std::string cookie = team.by_operator("U8");
+  team.wait(1min);
+  ASSERT_EQ(team.standing(cookie), "member");
+  team.apply(json::parse(R"({"people": {"U8": null}})"));
+  team.wait(1min);
+  EXPECT_EQ(team.standing(cookie), "nobody");
+}
+
 TEST(ApiSignOn, LimitsItsRequestsToAProviderThatDoesNotAnswer) {
   Entrance team(ann_with_mail(), true);
   team.fault = [](const paging::Request&) { return slack::HttpResult{.error = "timed out"}; };
