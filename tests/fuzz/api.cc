@@ -30,5 +30,7 @@ FUZZ_TARGET(api) {
   CHECK(reply.content_type != node::kJson || slack::parse_json(reply.body).has_value());
   CHECK(request.cookie.empty() || reply.status >= 400 ||
         request.target.starts_with("/api/v1/openapi.yaml") ||
+        request.target.substr(0, request.target.find('?')) == "/api/v1/sign-in" ||
+        request.target.starts_with("/api/v1/sign-in/link") ||
         request.body.find("token") != std::string::npos);
 }

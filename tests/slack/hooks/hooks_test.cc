@@ -23,6 +23,14 @@ TEST(Hooks, PassAValueToTheValidatorOfItsKey) {
   EXPECT_TRUE(hooks.validate("poll/questions", "1"));
 }
 
+TEST(Hooks, DoctorReportsAnUnreadKeyButNotTheRecordOfTheLastApply) {
+  const HealthCheck& stored_keys = app_hooks().health_checks.back();
+  const Findings findings = stored_keys.check(
+      nlohmann::json::parse(R"({"keys": [{"key": "incident/applied"}, {"key": "incident/x"}]})"));
+  ASSERT_EQ(findings.size(), 1U);
+  EXPECT_TRUE(findings[0].what.ends_with("incident/x"));
+}
+
 TEST(Hooks, NoTwoFeaturesClaimOneKeyOrSection) {
   const Hooks& hooks = app_hooks();
   std::set<std::string_view> apply_sections{"version"};
