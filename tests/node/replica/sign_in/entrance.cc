@@ -99,7 +99,8 @@ std::string Entrance::by_provider(const std::string& address) {
   const node::HttpReply start = visit("/oidc/start", {""});
   const std::string location = app::header_of(start, "Location");
   const std::string cookie = app::header_of(start, "Set-Cookie");
-  const slack::Form query = slack::Form::parse(location.substr(location.find('?') + 1)).value();
+  const slack::Form query =
+      slack::Form::parse(std::string_view(location).substr(location.find('?') + 1)).value();
   claims_ = {{"iss", "https://id.test"},
              {"sub", "1"},
              {"aud", "muster"},
