@@ -80,7 +80,12 @@ test("the used link signs nobody else in, and leads its user to the incident", a
 
 test("an operator's link works once", async () => {
   const { hash } = await demo.operatorLink("lee", 3);
-  lee = await world.open(3, hash.slice(1));
+  lee = await world.open(3);
+  // The first attempt is refused, as by a peer that the link has not reached yet.
+  await lee.role("button", "Sign in").waitFor();
+  const refuse = (route) => route.fulfill({ status: 401, json: { error: "unknown" } });
+  await lee.page.route("**/api/v1/session", refuse, { times: 1 });
+  await lee.go(hash.slice(1));
   await lee.role("link", "Tasks").click();
   await lee.sees("Move the logs off db-3", "My tasks");
   await lee.sees("Slack is unreachable.");

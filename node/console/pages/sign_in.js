@@ -3,6 +3,7 @@
 import { asApiError, request } from "../api/client.js";
 import { resourceAt } from "../api/resource.js";
 import { session } from "../api/session.js";
+import { sleep } from "../api/timing.js";
 import { h, redraw } from "../ui/dom.js";
 import { Draft } from "../ui/draft.js";
 import { toast } from "../ui/toasts.js";
@@ -12,6 +13,7 @@ import { banner, button, field, formError } from "../ui/widgets.js";
 /** @import { SignInMethods } from "../api/types.js" */
 
 const METHODS_POLL_MS = 60_000;
+const LINK_RETRY_DELAYS_MS = [300, 1200];
 const RETURN_KEY = "muster-return-to";
 const OR = new Intl.ListFormat("en", { type: "disjunction" });
 
@@ -35,6 +37,22 @@ export function takeReturnPath() {
   return path;
 }
 
+/**
+ * Another peer may have made the link a moment ago, so a refusal is not final at once.
+ * @param {string} code
+ */
+async function redeem(code) {
+  for (const delayMs of LINK_RETRY_DELAYS_MS) {
+    try {
+      return await session.signIn({ link: code });
+    } catch (caught) {
+      if (asApiError(caught).status !== 401) throw caught;
+      await sleep(delayMs);
+    }
+  }
+  return session.signIn({ link: code });
+}
+
 /** @param {string} code Empty if the peer has refused the link of a page or a message. */
 export async function signInWithLink(code) {
   if (!code) {
@@ -44,7 +62,7 @@ export async function signInWithLink(code) {
   Object.assign(link, { busy: true, error: "", retry: "" });
   redraw();
   try {
-    await session.signIn({ link: code });
+    await redeem(code);
   } catch (caught) {
     const { message, transient } = asApiError(caught);
     if (session.current) toast(message, { failed: true });
