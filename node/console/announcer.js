@@ -8,10 +8,12 @@ import { redraw } from "./ui/dom.js";
 /** @import { IncidentList, Summary } from "./api/types.js" */
 
 const POLL_MS = 4000;
-const SIGN_IN_POLL_MS = 200;
 const INCIDENTS_READ = 100;
 const SEEN_MAX = 5000;
 const NOTIFICATIONS_AT_ONCE = 3;
+
+const sessionChange = () =>
+  new Promise((resolve) => session.addEventListener("change", resolve, { once: true }));
 
 /** @param {Summary} incident */
 const pagesUser = ({ paging = [] }) => paging.some(({ id }) => id === session.current?.user.id);
@@ -92,7 +94,7 @@ class Announcer {
     }
     for (;;) {
       await this.#check().catch(asApiError);
-      await sleep(session.current ? POLL_MS : SIGN_IN_POLL_MS);
+      await (session.current ? sleep(POLL_MS) : sessionChange());
     }
   }
 

@@ -7,7 +7,7 @@ import { draftOf } from "../ui/draft.js";
 import { icon } from "../ui/icons.js";
 import { pickPerson } from "../ui/picker.js";
 import { toast } from "../ui/toasts.js";
-import { button, field, person, select } from "../ui/widgets.js";
+import { button, checkbox, field, person, select } from "../ui/widgets.js";
 
 /** @import { Resource } from "../api/resource.js" */
 /** @import { Person, Result, Settings } from "../api/types.js" */
@@ -53,8 +53,6 @@ export function openDeclareForm(settings) {
   if (!draft.text) choices = noChoices();
   const severities = () =>
     (settings.data?.severities ?? []).map(({ name, label }) => [name, label]);
-  /** @param {{target: HTMLInputElement}} event */
-  const setPrivate = (event) => (choices.private = event.target.checked);
   const fields = () => [
     field(
       "Title",
@@ -77,10 +75,10 @@ export function openDeclareForm(settings) {
       ),
       h("div.field", h("span", "Lead"), leadButton()),
     ),
-    h(
-      "label.check",
-      h("input", { type: "checkbox", checked: choices.private, onclick: setPrivate }),
+    checkbox(
       "Private: only its channel's members, task and role holders, and operators can see it",
+      choices.private,
+      (checked) => (choices.private = checked),
     ),
     h("p.muted.small", "Muster creates the Slack channel as soon as Slack is reachable."),
   ];

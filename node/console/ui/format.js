@@ -65,7 +65,7 @@ export function bytes(count) {
 }
 
 /** @param {string} text */
-const capitalized = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+export const capitalized = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** @param {string} text One of the server's messages, which start in lower case. */
 export const sentence = (text) => capitalized(text) + (/(^|[.?!])$/.test(text) ? "" : ".");

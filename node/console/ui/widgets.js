@@ -90,6 +90,17 @@ export const iconButton = (name, label, props) =>
 export const field = (label, control) => h("label.field", h("span", label), control);
 
 /**
+ * @param {string} label
+ * @param {boolean} checked
+ * @param {(checked: boolean) => unknown} change
+ */
+export function checkbox(label, checked, change) {
+  /** @param {{target: HTMLInputElement}} event */
+  const onclick = (event) => change(event.target.checked);
+  return h("label.check", h("input", { type: "checkbox", checked, onclick }), label);
+}
+
+/**
  * @param {string[][]} options Pairs of a value and its label.
  * @param {string} value
  * @param {(value: string) => unknown} choose

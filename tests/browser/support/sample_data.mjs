@@ -65,7 +65,7 @@ async function fillHistory(demo) {
   for (const [i, alertname] of ["DiskFull", "DiskFull", "CertExpiring", "DiskFull"].entries()) {
     const path = await demo.fire({ alertname, service: `db-${i}`, severity: "warning" }, {});
     await demo.api(1, "POST", `${path}/commands`, { text: `page ${policyOf(USERS[i % 3])}` });
-    await demo.type("sleep 2");
+    await demo.type("sleep 2"); // Gives the pages a time to acknowledge that is not zero.
     await demo.api(1, "POST", `${path}/commands`, { text: "ack" });
     await demo.api(1, "PATCH", path, { phase: "resolved" });
   }

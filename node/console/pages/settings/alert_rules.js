@@ -4,8 +4,8 @@ import { ApiError } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
 import { icon } from "../../ui/icons.js";
 import { pickPerson } from "../../ui/picker.js";
-import { button, field, select } from "../../ui/widgets.js";
-import { checkbox, editableList, setKey, textField } from "./controls.js";
+import { button, checkbox, field, select } from "../../ui/widgets.js";
+import { editableList, setKey, textField } from "./controls.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { Settings } from "../../api/types.js" */

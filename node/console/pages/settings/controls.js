@@ -33,17 +33,6 @@ export function textField(label, object, key, props = {}) {
 }
 
 /**
- * @param {string} label
- * @param {boolean} checked
- * @param {(checked: boolean) => unknown} change
- */
-export function checkbox(label, checked, change) {
-  /** @param {{target: HTMLInputElement}} event */
-  const onclick = (event) => change(event.target.checked);
-  return h("label.check", h("input", { type: "checkbox", checked, onclick }), label);
-}
-
-/**
  * A list whose items can be added and removed, and moved up if it is ordered.
  * @param {string} noun
  * @param {Value[]} items

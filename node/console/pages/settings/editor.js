@@ -4,6 +4,7 @@ import { asApiError, request } from "../../api/client.js";
 import { resourceAt } from "../../api/resource.js";
 import { h } from "../../ui/dom.js";
 import { draftOf } from "../../ui/draft.js";
+import { capitalized } from "../../ui/format.js";
 import { toast } from "../../ui/toasts.js";
 import { banner, button, card, formError, loaded } from "../../ui/widgets.js";
 
@@ -40,7 +41,7 @@ export function inPlainWords(message) {
       /(rules|tasks|severities)\[(\d+)\]/gi,
       (_, list, index) => `${Reflect.get(ITEMS, list.toLowerCase())} ${Number(index) + 1}`,
     );
-  return numbered.charAt(0).toUpperCase() + numbered.slice(1);
+  return capitalized(numbered);
 }
 
 /**

@@ -2,8 +2,9 @@
 
 import { ApiError } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
+import { checkbox } from "../../ui/widgets.js";
 import { assignButton } from "../incident/task_controls.js";
-import { checkbox, editableList, textField } from "./controls.js";
+import { editableList, textField } from "./controls.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { Settings } from "../../api/types.js" */
