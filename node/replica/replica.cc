@@ -197,6 +197,7 @@ class Replica::Impl {
     for (const auto& host : features_) {
       host->add_to(status);
       slack::Backlog backlog = host->feature().backlog();
+      status.gauges.insert(status.gauges.end(), backlog.gauges.begin(), backlog.gauges.end());
       if (host->manifest().name == "board") {  // /status lists it under a key of its own.
         status.boards = {std::move(backlog), !core_.read_only()};
       } else if (backlog.waiting + backlog.channels.count > 0 || !backlog.refused.empty()) {

@@ -242,6 +242,9 @@ std::string to_prometheus(const Status& status) {
   if (status.system) add_backup(out, status.system->backup);
   out.add("oauth_tokens_undecryptable", status.tokens.undecryptable,
           "Stored OAuth tokens that this peer's cluster secret cannot decrypt.");
+  for (const auto& [name, help, value] : status.gauges) {
+    out.add(std::string(name), value, std::string(help));
+  }
   add_peers(out, status);
   for (const auto& [name, value] : status.counters) {
     const auto help = status.counter_help.find(name);

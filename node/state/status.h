@@ -103,6 +103,7 @@ struct Status {
   RetentionStatus retention;
   BoardStatus boards;
   std::map<std::string, slack::Backlog> backlogs;  // Of other features with unfinished work.
+  std::vector<slack::Gauge> gauges;                // Of all features.
   std::vector<AlertRefusal> refused_alerts;
   std::optional<SystemFacts> system;
   std::map<std::string, std::uint64_t> counters;    // By name.

@@ -6,6 +6,8 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
+#include <vector>
 
 namespace slack {
 
@@ -16,12 +18,20 @@ struct WaitingChannels {
   std::string error{};  // The last failure of one of them, if this peer knows of one.
 };
 
+// Both views must refer to static strings.
+struct Gauge {
+  std::string_view name;  // Exported as muster_<name>.
+  std::string_view help;
+  std::size_t value = 0;
+};
+
 struct Backlog {
   std::size_t waiting = 0;
   // Slack's error code, by "<installation>" or "<installation>/<channel>".
   std::map<std::string, std::string> refused;
   std::set<std::string> missing_scopes;
   WaitingChannels channels{};
+  std::vector<Gauge> gauges{};
 };
 
 }  // namespace slack

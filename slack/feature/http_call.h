@@ -1,4 +1,5 @@
-// An HTTP request or an e-mail to an address that the operator has configured, and its result.
+// An HTTP request, an e-mail or a read from S3, at an address that the operator has configured, and
+// its result.
 #pragma once
 
 #include <chrono>
@@ -23,6 +24,23 @@ struct MailEnvelope {
   bool operator==(const MailEnvelope&) const = default;
 };
 
+// Gets an object, or lists one page of objects, with the peer's S3 settings.
+struct BucketRead {
+  std::string bucket;
+  std::string key;                          // For a listing, the prefix of the keys.
+  std::string unless_etag{};                // An object with this ETag gives status 304.
+  std::optional<std::string> list_after{};  // If set, lists the keys that sort after it.
+
+  bool operator==(const BucketRead&) const = default;
+};
+
+struct BucketObject {
+  std::string key;
+  std::string etag;
+
+  bool operator==(const BucketObject&) const = default;
+};
+
 struct HttpCall {
   std::string url;
   std::vector<std::pair<std::string, std::string>> headers{};
@@ -35,6 +53,7 @@ struct HttpCall {
   // If set, `url` names an SMTP server and `body` is a whole message. The result's status is that
   // of SMTP.
   std::optional<MailEnvelope> mail{};
+  std::optional<BucketRead> read{};  // If set, only `response_bytes_max` also applies.
 
   bool operator==(const HttpCall&) const = default;
 };
@@ -42,8 +61,10 @@ struct HttpCall {
 struct HttpResult {
   int status = 0;  // Zero if there was no complete response.
   std::chrono::seconds retry_after{0};
-  std::string error{};  // Why there was no response.
+  std::string error{};  // Why there was no response, or why a BucketRead failed.
   std::string body{};
+  std::vector<BucketObject> objects{};  // What a BucketRead got or listed, in key order.
+  bool truncated = false;               // The listing has more pages.
 
   bool operator==(const HttpResult&) const = default;
 };

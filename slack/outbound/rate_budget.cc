@@ -14,7 +14,7 @@ using crdt::Instant;
 // Calls a minute: nine tenths of what Slack grants at the least. The rest is for the bursts of
 // whoever takes over, time and again where links flap.
 int per_minute(std::string_view method) {
-  if (method == kAddPin || method == kRemovePin) return 18;
+  if (method == kAddPin || method == kRemovePin || method == kListEmoji) return 18;
   if (method == kCreateChannel || method == kSetTopic || method == kRemoveReaction) return 18;
   if (posts_to_url(method)) return 6'000;  // Slack limits each URL, not the workspace.
   if (method.starts_with("files.")) return 90;
