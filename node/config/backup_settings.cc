@@ -109,7 +109,10 @@ crdt::Result<S3Config> load_s3_access(const std::string& path, const AwsVariable
     return crdt::Error(path + ": " + partial.error->message +
                        "; fix that, or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
   }
-  if (keys->id != s3.keys.id) s3.role.arn.clear();  // The role trusts the configured user.
+  if (keys->id != s3.keys.id) {  // The roles trust the configured user.
+    s3.role.arn.clear();
+    s3.role.read_arn.clear();
+  }
   s3.keys = *keys;
   return s3;
 }

@@ -109,7 +109,8 @@ void add_restart_keys(std::vector<ConfigKey>& keys) {
   add("spool.", {"dir"});
   add("s3.", {"access_key_id", "secret_access_key_file", "secret_access_key_env", "region"});
   add("s3.", {"endpoint", "path_style", "allow_http", "ca_file", "proxy"});
-  add("s3.", {"role_arn", "external_id", "role_seconds", "sts_endpoint"});
+  add("s3.", {"role_arn", "read_role_arn", "external_id", "role_seconds", "sts_endpoint"});
+  add("s3.", {"instance_profile", "metadata_endpoint"});
   add("s3.", {"bucket", "prefix", "export_seconds", "export_logs"});
   add("s3.", {"backup_seconds", "backup_keep"});
 }

@@ -45,11 +45,33 @@ void load_s3_endpoints(slack::ValueReader& section, S3Config& s3) {
       load_endpoint(section, "sts_endpoint", aws ? aws_endpoint("sts", s3.region) : url.text).text;
 }
 
-void load_aws_role(slack::ValueReader& section, const std::string& peer, AwsRole& role) {
-  role.arn = section.trimmed_or("role_arn", "");
-  if (section.has("role_arn") && !role.arn.starts_with("arn:")) {
-    section.fail("role_arn", "expected an ARN such as arn:aws:iam::123456789012:role/muster");
+// Returns "" unless the instance profile is used.
+std::string load_metadata_endpoint(slack::ValueReader& section) {
+  const bool used = section.flag_or("instance_profile", false);
+  const auto url = parse_base_url(section.text_or("metadata_endpoint", "http://169.254.169.254"));
+  if (!url || !url->text.starts_with("http:") ||
+      !(url->secure || url->host == "169.254.169.254" || url->host == "[fd00:ec2::254]")) {
+    section.fail("metadata_endpoint",
+                 "expected http:// with 169.254.169.254, [fd00:ec2::254] or a loopback address");
+    return "";
   }
+  if (!used && section.has("metadata_endpoint")) {
+    section.fail("metadata_endpoint", "has no effect without s3.instance_profile");
+  }
+  return used ? url->text : "";
+}
+
+std::string load_role_arn(slack::ValueReader& section, std::string_view key) {
+  std::string arn = section.trimmed_or(key, "");
+  if (section.has(key) && !arn.starts_with("arn:")) {
+    section.fail(key, "expected an ARN such as arn:aws:iam::123456789012:role/muster");
+  }
+  return arn;
+}
+
+void load_aws_role(slack::ValueReader& section, const std::string& peer, AwsRole& role) {
+  role.arn = load_role_arn(section, "role_arn");
+  role.read_arn = load_role_arn(section, "read_role_arn");
   role.external_id = section.trimmed_or("external_id", "");
   role.duration = section.seconds_or("role_seconds", role.duration, 900, 43'200);  // STS's limits.
   role.session_name = ("muster-" + peer).substr(0, kRoleSessionNameBytesMax);
@@ -111,15 +133,26 @@ void load_s3_section(slack::ValueReader section, ConfigFiles& files, Config& con
   if (section.has("proxy")) s3.proxy = read_address(section, "proxy");
   s3.keys.id = section.trimmed_or("access_key_id", "");
   const SecretSource secret = files.source(section, "secret_access_key");
+  s3.metadata_endpoint = load_metadata_endpoint(section);
   load_aws_role(section, config.replica.name, s3.role);
   load_s3_export(section, config, s3.backup);
   load_s3_backups(section, config.replica.gossip.cluster, s3.backup);
   section.refuse_unknown();
 
-  require_for(section, "role_arn", {"external_id", "role_seconds", "sts_endpoint"});
+  if (!section.has("read_role_arn")) {
+    require_for(section, "role_arn", {"external_id", "role_seconds", "sts_endpoint"});
+  }
   require_for(section, "bucket",
               {"prefix", "export_seconds", "export_logs", "backup_seconds", "backup_keep"});
-  if (!is_credential(s3.keys.id)) section.fail("access_key_id", "expected an access key id");
+  if (!s3.metadata_endpoint.empty()) {
+    if (section.has("access_key_id") || secret.is_set()) {
+      section.fail("instance_profile", "cannot be combined with an access key");
+    }
+    return;
+  }
+  if (!is_credential(s3.keys.id)) {
+    section.fail("access_key_id", "expected an access key id, or set s3.instance_profile on EC2");
+  }
   if (!secret.is_set()) files.fail(secret.key, "expected this or secret_access_key_env");
   files.defer([secret, &files, &s3] { s3.keys.secret = files.require_line(secret); });
 }

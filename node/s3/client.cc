@@ -22,7 +22,7 @@ crdt::Result<std::unique_ptr<S3Client>> S3Client::open(boost::asio::io_context& 
 }
 
 S3Client::S3Client(boost::asio::io_context& io, const S3Config& config, const TlsTrust& trust)
-    : config_(config), web_(io, {trust, config.proxy}), credentials_(config_, web_) {}
+    : config_(config), web_(io, {trust, config.proxy}), credentials_(io, config_, web_) {}
 
 void S3Client::put(const S3Object& object, std::string content_type, std::string body,
                    OnResult on_result) {
@@ -47,19 +47,22 @@ void S3Client::send(const S3Object& object, const S3Query& query, WebRequest req
   request.url = object_url(config_, object, query);
   request.timeout = kTimeout + std::chrono::seconds(request.body.size() / kUploadBytesPerSecondMin);
   request.repeatable = true;
-  credentials_.get([this, request = std::move(request),
+  const bool reads = request.method == "GET" || request.method == "HEAD";
+  const S3Access access = reads ? S3Access::kRead : S3Access::kWrite;
+  credentials_.get(access,
+                   [this, access, request = std::move(request),
                     on_result = std::move(on_result)](const S3Result<AwsKeys>& keys) mutable {
-    if (!keys) return on_result(keys.error());
-    add_aws_signing(request, "s3", config_.region, *keys);
-    web_.send(std::move(request),
-              [this, on_result](WebResult result) { on_result(finish(std::move(result))); });
-  });
+                     if (!keys) return on_result(keys.error());
+                     add_aws_signing(request, "s3", config_.region, *keys);
+                     web_.send(std::move(request), [this, access, on_result](WebResult result) {
+                       on_result(finish(access, std::move(result)));
+                     });
+                   });
 }
 
-S3Result<HttpAnswer> S3Client::finish(WebResult result) {
+S3Result<HttpAnswer> S3Client::finish(S3Access access, WebResult result) {
   auto answer = check_aws_response("S3", std::move(result));
-  if (answer || !answer.error().stale_keys || config_.role.arn.empty()) return answer;
-  credentials_.end_session();
+  if (answer || !answer.error().stale_keys || !credentials_.discard(access)) return answer;
   return S3Failure{answer.error().message, true, true, answer.error().status};
 }
 

@@ -1,5 +1,6 @@
 // An asynchronous client for S3-compatible object stores.
 //
+// GET and HEAD requests use the read-only role if one is configured, so callers choose no role.
 // Each callback runs exactly once, never from within the call that takes it. Callers limit their
 // own concurrency and decide on retries. WebClient's threading rules apply.
 #pragma once
@@ -43,7 +44,7 @@ class S3Client {
  private:
   S3Client(boost::asio::io_context& io, const S3Config& config, const TlsTrust& trust);
 
-  [[nodiscard]] S3Result<HttpAnswer> finish(WebResult result);
+  [[nodiscard]] S3Result<HttpAnswer> finish(S3Access access, WebResult result);
 
   const S3Config config_;
   WebClient web_;

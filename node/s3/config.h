@@ -16,11 +16,12 @@ struct AwsKeys {
 };
 
 struct AwsRole {
-  std::string arn;           // Empty if the static keys are used directly.
+  std::string arn;           // Empty if the base keys are used directly.
   std::string sts_endpoint;  // A URL without a trailing slash.
   std::string session_name;  // Identifies the peer in the store's audit log.
   std::string external_id;   // Optional.
   std::chrono::seconds duration{3'600};
+  std::string read_arn{};  // If set, it replaces `arn` for GET and HEAD requests.
 };
 
 struct S3BackupConfig {
@@ -39,6 +40,7 @@ struct S3Config {
   AwsKeys keys;
   AwsRole role;
   S3BackupConfig backup{};
+  std::string metadata_endpoint{};  // If set, the EC2 instance profile replaces `keys`.
 };
 
 }  // namespace node

@@ -1,40 +1,50 @@
-// Provides the keys that sign S3 requests: the static ones, or those of an assumed role.
+// Provides the keys that sign S3 requests.
 //
-// A role session is created on demand and used for half of its duration, measured on the monotonic
-// clock. Concurrent callers share one STS request. WebClient's threading rules apply.
+// The base keys are static, or those of the EC2 instance profile. If roles are configured, the base
+// keys only assume them. A role's session is created on demand and used for half of its duration,
+// so a process that only reads never assumes the read-write role. WebClient's threading rules
+// apply.
 #pragma once
 
-#include <functional>
-#include <optional>
-#include <vector>
+#include <boost/asio/io_context.hpp>
+#include <memory>
+#include <string>
 
-#include "crdt/base/instant.h"
 #include "node/net/web_client.h"
-#include "node/s3/protocol.h"
+#include "node/s3/key_cache.h"
 
 namespace node {
 
+enum class S3Access { kRead, kWrite };
+
 class S3Credentials {
  public:
-  using OnKeys = std::function<void(const S3Result<AwsKeys>& keys)>;
+  // All arguments must outlive this object.
+  S3Credentials(boost::asio::io_context& io, const S3Config& config, WebClient& web);
 
-  // Both arguments must outlive this object.
-  S3Credentials(const S3Config& config, WebClient& web) : config_(config), web_(web) {}
+  S3Credentials(const S3Credentials&) = delete;
+  S3Credentials& operator=(const S3Credentials&) = delete;
 
   // Calls `on_keys` once, immediately if valid keys are available.
-  void get(OnKeys on_keys);
+  void get(S3Access access, OnAwsKeys on_keys);
 
-  // Makes the next get() create a new session.
-  void end_session() { session_.reset(); }
+  // Makes the next get() fetch new keys. Returns false if the keys are static.
+  bool discard(S3Access access);
 
  private:
-  void finish_renewal(WebResult result);
+  // Each returns nullptr for static keys.
+  [[nodiscard]] AwsKeyCache* base_cache();
+  [[nodiscard]] AwsKeyCache* cache_for(S3Access access);
+
+  void get_from(AwsKeyCache* cache, OnAwsKeys on_keys) const;
+  void assume(const std::string& arn, OnAwsKeys on_keys);
 
   const S3Config& config_;
   WebClient& web_;
-  std::optional<AwsKeys> session_;
-  crdt::Instant renew_at_;
-  std::vector<OnKeys> waiting_;  // Not empty while an STS request is in flight.
+  std::unique_ptr<WebClient> metadata_web_;  // Has no proxy. Null if the base keys are static.
+  AwsKeyCache instance_;
+  AwsKeyCache reader_;
+  AwsKeyCache writer_;
 };
 
 }  // namespace node

@@ -161,7 +161,8 @@ void add_aws_signing(WebRequest& request, std::string_view service, const std::s
   }
 }
 
-WebRequest assume_role_request(const S3Config& config) {
+WebRequest assume_role_request(const S3Config& config, const std::string& arn,
+                               const AwsKeys& keys) {
   const AwsRole& role = config.role;
   WebRequest request;
   request.method = "POST";
@@ -171,12 +172,12 @@ WebRequest assume_role_request(const S3Config& config) {
   const auto add = [&request](std::string_view name, const std::string& value) {
     if (!value.empty()) request.body.append("&").append(slack::form_encode(name, value));
   };
-  add("RoleArn", role.arn);
+  add("RoleArn", arn);
   add("RoleSessionName", role.session_name);
   add("ExternalId", role.external_id);
   add("DurationSeconds", std::to_string(role.duration.count()));
   request.repeatable = true;
-  add_aws_signing(request, "sts", config.region, config.keys);
+  add_aws_signing(request, "sts", config.region, keys);
   return request;
 }
 

@@ -73,7 +73,8 @@ using S3Result = boost::system::result<T, S3Failure>;
 void add_aws_signing(WebRequest& request, std::string_view service, const std::string& region,
                      const AwsKeys& keys);
 
-[[nodiscard]] WebRequest assume_role_request(const S3Config& config);
+[[nodiscard]] WebRequest assume_role_request(const S3Config& config, const std::string& arn,
+                                             const AwsKeys& keys);
 [[nodiscard]] S3Result<AwsKeys> parse_assumed_keys(std::string_view xml);
 
 [[nodiscard]] S3Result<S3Page> parse_listing(std::string_view xml);

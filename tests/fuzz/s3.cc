@@ -1,6 +1,7 @@
-// S3 URLs and the responses of S3 and STS: no input may alter a request's host or headers.
+// S3 URLs and the responses of AWS services: no input may alter a request's host or headers.
 #include "node/backup/s3/catalog.h"
 #include "node/os/log.h"
+#include "node/s3/instance_profile.h"
 #include "node/s3/protocol.h"
 #include "tests/fuzz/target.h"
 
@@ -14,6 +15,12 @@ FUZZ_TARGET(s3) {
   }
   if (const auto keys = node::parse_assumed_keys(bytes)) {
     node::add_aws_signing(request, "s3", "us-east-1", *keys);
+  }
+  if (const auto keys = node::parse_instance_keys(bytes)) {
+    node::add_aws_signing(request, "s3", "us-east-1", *keys);
+  }
+  if (const auto role = node::parse_instance_role(bytes)) {
+    CHECK(role->find_first_of("/?# \r\n") == std::string::npos);
   }
   if (const auto page = node::parse_listing(bytes)) {
     request.url = node::object_url({.endpoint = "https://s3.example.com"}, {"bucket", ""},

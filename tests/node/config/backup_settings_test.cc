@@ -44,8 +44,10 @@ TEST_F(BackupSettings, TheConfigurationWinsAndNeedsNoOtherFile) {
 }
 
 TEST_F(BackupSettings, VariablesReplaceOnlyTheKeysIfTheSecretIsMissing) {
+  config["s3"].update({{"role_arn", "arn:writer"}, {"read_role_arn", "arn:reader"}});
   EXPECT_THAT(load({}).error().message, HasSubstr("AWS_SECRET_ACCESS_KEY"));
   const node::S3Config s3 = load(variables).value();
+  EXPECT_EQ(s3.role.arn + s3.role.read_arn, "");
   EXPECT_EQ(s3.keys.id, "SHELL");
   EXPECT_EQ(s3.endpoint, "https://config.test");
 }

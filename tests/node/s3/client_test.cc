@@ -114,4 +114,33 @@ TEST_F(S3ClientTest, ReplacesASessionThatTheStoreRejects) {
   EXPECT_THAT(store.requests().back(), HasSubstr("token-2"));
 }
 
+TEST_F(S3ClientTest, ReadsAsOneRoleAndWritesAsTheOther) {
+  config.role.arn = "arn:writer";
+  config.role.read_arn = "arn:reader";
+  for (const char* method : {"GET", "HEAD", "PUT", "DELETE", "GET"}) {
+    client().send({"bucket", "key"}, {}, {.method = method}, collect());
+    ASSERT_TRUE(await(results.size() + 1));
+  }
+  const auto sent = [](const char* method, const char* token) {
+    return AllOf(StartsWith(method), HasSubstr(token));
+  };
+  EXPECT_THAT(
+      store.requests(),
+      ElementsAre(HasSubstr("RoleArn=arn%3Areader"), sent("GET", "token-1"),
+                  sent("HEAD", "token-1"), HasSubstr("RoleArn=arn%3Awriter"),
+                  sent("PUT", "token-2"), sent("DELETE", "token-2"), sent("GET", "token-1")));
+}
+
+TEST_F(S3ClientTest, ARefusedReadIsNotRepeatedAsTheOtherRole) {
+  config.role.arn = "arn:writer";
+  config.role.read_arn = "arn:reader";
+  store.respond_with({"400 Bad Request", "<Code>ExpiredToken</Code>"});
+  for (std::size_t count = 1; count <= 2; ++count) {
+    client().get({"bucket", "key"}, 100, collect());
+    ASSERT_FALSE(await(count));
+  }
+  EXPECT_THAT(store.requests(), ElementsAre(HasSubstr("arn%3Areader"), HasSubstr("token-1"),
+                                            HasSubstr("arn%3Areader"), HasSubstr("token-2")));
+}
+
 }  // namespace
