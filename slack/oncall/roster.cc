@@ -6,10 +6,8 @@
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
 #include "slack/feature/shared_config.h"
-#include "slack/feature/sign_in.h"
 #include "slack/inbound/slash_command.h"
 #include "slack/json/json_reader.h"
-#include "slack/text/ascii.h"
 
 namespace slack::oncall {
 namespace {
@@ -179,23 +177,6 @@ bool Roster::is_deactivated(const std::string& user) {
   return since && *since <= peer_.now;
 }
 
-bool Roster::belongs_to(const std::string& user, const std::string& address) {
-  const std::string quoted = to_lower(json_text(address));
-  const std::string prefix = config_key_of(kPeopleKeys, "");
-  bool listed = false;
-  for (const std::string& key : peer_.document_keys(prefix)) {
-    if (to_lower(listed_contacts(config_value(read(key)))).find(quoted) == std::string::npos)
-      continue;
-    if (key != prefix + user) return false;
-    listed = true;
-  }
-  const crdt::Document own = read(person_key(user));
-  const crdt::Leaf* chosen = own.winner(kOwnContactsPath);
-  if (listed || chosen == nullptr) return listed;
-  return !is_revoked(read(Credential{subject_of({.user = user}), {}}.key()),
-                     crdt::WallTime(std::chrono::microseconds(chosen->rank.micros)));
-}
-
 bool Roster::may_override(const std::string& user, const Schedule& schedule) {
   if (is_deactivated(user)) return false;
   return lists(user) || std::ranges::count(Schedule{.layers = schedule.layers}.people(), user) > 0;
@@ -203,6 +184,19 @@ bool Roster::may_override(const std::string& user, const Schedule& schedule) {
 
 bool Roster::admits(const std::string& user) {
   return !peer_.settings.workspaces.contains("*") || !is_user_id(user) || lists(user);
+}
+
+std::vector<Contact> chosen_contacts(const crdt::Document& person) {
+  const crdt::Leaf* chosen = person.winner(kOwnContactsPath);
+  if (chosen == nullptr) return {};
+  const auto parsed = parse_pageable(unpack<OwnContacts>(chosen->value).json);
+  return parsed ? parsed->contacts : std::vector<Contact>();
+}
+
+std::optional<crdt::WallTime> contacts_chosen_at(const crdt::Document& person) {
+  const crdt::Leaf* chosen = person.winner(kOwnContactsPath);
+  if (chosen == nullptr) return std::nullopt;
+  return crdt::WallTime(std::chrono::microseconds(chosen->rank.micros));
 }
 
 std::string shift_persona(FeatureContext& context, const std::string& user) {

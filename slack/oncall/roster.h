@@ -77,11 +77,6 @@ class Roster {
   // The contacts to page: with a Slack DM unless one is listed, and none after a deactivation.
   [[nodiscard]] std::vector<Contact> contacts(const std::string& user);
 
-  // Whether the address of one of the user's contacts may be sent a sign-in. It may not if an
-  // operator has listed it for someone else, or if the user chose it before their sign-ins were
-  // revoked, because whoever had their session could have done that.
-  [[nodiscard]] bool belongs_to(const std::string& user, const std::string& address);
-
   // Whether an operator has listed the user in `people` or in a layer of the schedule.
   [[nodiscard]] bool may_override(const std::string& user, const Schedule& schedule);
   // Whether the user may see schedules and page. If any workspace can install the app, that is
@@ -96,6 +91,10 @@ class Roster {
   const ApplyPreview* preview_ = nullptr;
   bool incomplete_ = false;
 };
+
+// Both read the user's own list from the document at person_key(), even if it has been replaced.
+[[nodiscard]] std::vector<Contact> chosen_contacts(const crdt::Document& person);
+[[nodiscard]] std::optional<crdt::WallTime> contacts_chosen_at(const crdt::Document& person);
 
 // Returns the emoji, as the operator wrote it, of a schedule for which the user is on call, or "".
 [[nodiscard]] std::string shift_persona(FeatureContext& context, const std::string& user);

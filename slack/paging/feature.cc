@@ -75,13 +75,15 @@ std::vector<Route> routes_without_sign_in() {
 struct PagingParts {
   explicit PagingParts(FeatureContext& context)
       : store(context),
-        dispatcher(store),
+        addresses(context),
+        dispatcher(store, addresses),
         escalator(store, dispatcher),
         handoffs(context, dispatcher.outboxes()),
         test_pages(dispatcher.outboxes()),
-        link_requests(context) {}
+        link_requests(context, addresses) {}
 
   PageStore store;
+  AddressBook addresses;
   Dispatcher dispatcher;
   Escalator escalator;
   Handoffs handoffs;
@@ -146,9 +148,6 @@ class PagingFeature final : public Feature {
       parts_->dispatcher.outboxes().receipt_stored(key);
     } else {
       needs_key_ = true;
-      if (key.starts_with(kPeopleConfigPrefix) || key.starts_with(kPersonDocuments)) {
-        parts_->link_requests.changed(key.substr(key.rfind('/') + 1));
-      }
       if (key.starts_with(kPeopleConfigPrefix)) {
         changed_people_.emplace(key.substr(kPeopleConfigPrefix.size()));
       }

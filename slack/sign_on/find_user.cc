@@ -3,10 +3,9 @@
 #include <functional>
 #include <map>
 
-#include "slack/feature/shared_config.h"
 #include "slack/inbound/slash_command.h"
+#include "slack/oncall/address_book.h"
 #include "slack/oncall/roster.h"
-#include "slack/text/ascii.h"
 #include "slack/text/typed_text.h"
 #include "slack/text/unicode.h"
 #include "slack/users/people.h"
@@ -33,16 +32,8 @@ NamesById active_users_where(FeatureContext& context,
 
 NamesById listed_users_with(FeatureContext& context, const std::string& address) {
   NamesById found;
-  const std::string prefix = std::string(kSharedKeyPrefix).append(oncall::kPeopleKeys);
-  for (const std::string& key : context.document_keys(prefix, {}, SIZE_MAX)) {
-    const auto document = context.copy_of(key);
-    const auto listed = oncall::parse_pageable(document ? config_value(*document) : "null");
-    if (!listed) continue;
-    for (const oncall::Contact& contact : listed->contacts) {
-      if (contact.channel == oncall::Channel::kEmail &&
-          to_lower(contact.address) == to_lower(address))
-        found.emplace(key.substr(prefix.size()), "");
-    }
+  for (const auto& [user, contact] : oncall::AddressBook(context).listed_with(address)) {
+    if (contact.channel == oncall::Channel::kEmail) found.emplace(user, "");
   }
   return found;
 }

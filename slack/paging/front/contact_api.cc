@@ -93,7 +93,7 @@ void TestPages::serve(const OnCallRequest& call, const Respond& respond) {
       results->set(i, "the limit for 15 minutes has been reached");
     } else {
       count_toward_cap(context, recipient, Cap::kTests);
-      transmit(context, to_string(context.unique_id()), recipient, {},
+      transmit(context, to_string(context.unique_id()), recipient, {}, /*signs_in=*/false,
                [this, results, i, channel](const SendResult& result) {
                  outboxes_.record_test(channel, result);
                  results->set(i, result.error);

@@ -11,8 +11,6 @@
 #include "slack/paging/work/allowance.h"
 #include "slack/paging/work/tickets.h"
 #include "slack/paging/work/transmit.h"
-#include "slack/text/ascii.h"
-#include "slack/text/typed_text.h"
 
 namespace slack::paging {
 namespace {
@@ -20,14 +18,6 @@ namespace {
 constexpr std::size_t kRequestedAddressBytesMax = 320;
 // Sending in the request's own batch would delay its response.
 constexpr std::chrono::milliseconds kLinkRequestDelay{250};
-
-// Ignores case, and how a phone number is written.
-std::string comparable_address(std::string_view typed) {
-  std::string address = to_lower(without_padding(typed));
-  if (address.find_first_not_of("0123456789+-./() ") != std::string::npos) return address;
-  std::erase_if(address, [](char c) { return !is_digit(c); });
-  return address.starts_with("00") ? address.substr(2) : address;
-}
 
 // A number that takes calls is sent a text.
 std::vector<Contact> personal_contacts(Roster& roster, const std::string& user) {
@@ -99,40 +89,13 @@ RouteResponse LinkRequests::serve(const RouteRequest& request) {
   return json_response({{"minutes", kRequestedSignInMinutes}}, 202);
 }
 
-void LinkRequests::changed(std::string_view user) {
-  if (addresses_) changed_users_.emplace(user);
-}
-
 std::optional<crdt::Instant> LinkRequests::tick() {
   if (waiting_.empty()) return std::nullopt;
   if (context_.now().steady < send_at_) return send_at_;
-  update_addresses();
-  for (const std::string& address : std::exchange(waiting_, {})) {
-    for (auto known = addresses_->lower_bound({address, ""});
-         known != addresses_->end() && known->first == address; ++known) {
-      send_link(known->second, address);
-    }
+  for (const auto& [address, users] : addresses_.users_with(std::exchange(waiting_, {}))) {
+    for (const std::string& user : users) send_link(user, address);
   }
   return std::nullopt;
-}
-
-void LinkRequests::update_addresses() {
-  Roster roster(context_);
-  if (!addresses_) {
-    addresses_.emplace();
-    for (std::string& user : roster.names(kPeopleKeys)) changed_users_.insert(std::move(user));
-    for (const std::string& key : context_.document_keys(kPersonDocuments, {}, SIZE_MAX)) {
-      changed_users_.insert(key.substr(kPersonDocuments.size()));
-    }
-  }
-  const std::set<std::string> users = std::exchange(changed_users_, {});
-  if (users.empty()) return;
-  std::erase_if(*addresses_, [&](const auto& entry) { return users.contains(entry.second); });
-  for (const std::string& user : users) {
-    for (const Contact& contact : personal_contacts(roster, user)) {
-      addresses_->emplace(comparable_address(contact.address), user);
-    }
-  }
 }
 
 void LinkRequests::send_link(const std::string& user, const std::string& address) {
@@ -142,7 +105,7 @@ void LinkRequests::send_link(const std::string& user, const std::string& address
     return comparable_address(one.address) == address && can_send(context_, one.channel);
   });
   if (contact == contacts.end() || !admit_user(context_, user)) return;
-  if (!roster.belongs_to(user, contact->address)) return;
+  if (!addresses_.belongs_to(user, contact->address)) return;
   const Recipient recipient{user, *contact};
   if (wait_for_cap(context_, recipient, Cap::kSignIns)) return;
   count_toward_cap(context_, recipient, Cap::kSignIns);

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "slack/feature/route.h"
+#include "slack/oncall/address_book.h"
 #include "slack/paging/work/page_store.h"
 
 namespace slack::paging {
@@ -24,24 +25,20 @@ class LinkRequests {
  public:
   static constexpr std::size_t kWaitingMax = 256;
 
-  explicit LinkRequests(FeatureContext& context) : context_(context) {}
+  LinkRequests(FeatureContext& context, AddressBook& addresses)
+      : context_(context), addresses_(addresses) {}
 
   // The response is the same, and takes the same work, whether or not the address is known.
   [[nodiscard]] RouteResponse serve(const RouteRequest& request);
-  // For a change that can affect the user's contacts.
-  void changed(std::string_view user);
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
  private:
-  void update_addresses();
   void send_link(const std::string& user, const std::string& address);
 
   FeatureContext& context_;
+  AddressBook& addresses_;
   std::set<std::string> waiting_;  // Addresses, as comparable_address() returns them.
   crdt::Instant send_at_;
-  // Addresses and the users who have them. They are read when the first request arrives.
-  std::optional<std::set<std::pair<std::string, std::string>>> addresses_;
-  std::set<std::string> changed_users_;
 };
 
 }  // namespace slack::paging

@@ -129,7 +129,9 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
     if (bundle.pages.size() == kBundledPagesMax) break;
     if (const auto more = store_.find(other)) add_to(bundle, *more, recipient);
   }
-  transmit(context_, queued.id, recipient, bundle.pages,
+  const bool signs_in = is_personal(recipient.contact) &&
+                        addresses_.belongs_to(recipient.user, recipient.contact.address);
+  transmit(context_, queued.id, recipient, bundle.pages, signs_in,
            [this, bundle, recipient, on_answer = std::move(on_answer)](const SendResult& result) {
              record(bundle, recipient, result);
              work::Answer answer = answer_of(result);

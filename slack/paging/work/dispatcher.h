@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "slack/oncall/address_book.h"
 #include "slack/paging/work/allowance.h"
 #include "slack/paging/work/outboxes.h"
 #include "slack/paging/work/page_store.h"
@@ -18,8 +19,8 @@ namespace slack::paging {
 // Invalidates document pointers.
 class Dispatcher {
  public:
-  explicit Dispatcher(PageStore& store)
-      : store_(store), context_(store.context()), outboxes_(context_) {}
+  Dispatcher(PageStore& store, AddressBook& addresses)
+      : store_(store), addresses_(addresses), context_(store.context()), outboxes_(context_) {}
 
   [[nodiscard]] Outboxes& outboxes() { return outboxes_; }
 
@@ -53,6 +54,7 @@ class Dispatcher {
                       bool final);
 
   PageStore& store_;
+  AddressBook& addresses_;
   FeatureContext& context_;
   StormPace pace_;
   std::map<std::string, std::multiset<PageRef>> queued_;  // By route. One for each PageMessage.

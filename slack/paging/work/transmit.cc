@@ -8,7 +8,6 @@
 #include "slack/incident/view/message_builder.h"
 #include "slack/incident/view/phrases.h"
 #include "slack/json/json_reader.h"
-#include "slack/oncall/roster.h"
 #include "slack/outbound/block_kit.h"
 #include "slack/outbound/markup.h"
 #include "slack/paging/work/tickets.h"
@@ -42,11 +41,10 @@ PageWording wording_of(const std::vector<FoundPage>& pages) {
 }
 
 Notification notification_of(FeatureContext& context, const std::string& id,
-                             const Recipient& recipient, const std::vector<FoundPage>& pages) {
+                             const Recipient& recipient, const std::vector<FoundPage>& pages,
+                             bool signs_in) {
   Notification notification{id, recipient.user, recipient.contact, recipient.route()};
-  notification.signs_in =
-      !pages.empty() && is_personal(recipient.contact) &&
-      oncall::Roster(context).belongs_to(recipient.user, recipient.contact.address);
+  notification.signs_in = signs_in;
   Ticket ticket{recipient.user, {}, notification.signs_in ? kPageSignInMinutes : 0};
   for (const FoundPage& one : pages) {
     ticket.pages.push_back({one.incident, one.page ? one.page->id : ""});
@@ -106,8 +104,8 @@ bool can_send(const FeatureContext& context, Channel channel) {
 }
 
 void transmit(FeatureContext& context, const std::string& id, const Recipient& recipient,
-              const std::vector<FoundPage>& pages, OnSendResult on_result) {
-  Notification notification = notification_of(context, id, recipient, pages);
+              const std::vector<FoundPage>& pages, bool signs_in, OnSendResult on_result) {
+  Notification notification = notification_of(context, id, recipient, pages, signs_in);
   if (recipient.contact.channel == Channel::kSlack) {
     return context.call_soon(
         direct_message_target(context, recipient.user,

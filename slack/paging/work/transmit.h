@@ -18,9 +18,10 @@ using OnSendResult = std::function<void(const SendResult&)>;
 [[nodiscard]] bool can_send(const FeatureContext& context, Channel channel);
 
 // Sends a message about the pages, or a test page if there are none. `on_result` runs later.
+// With `signs_in`, the message's link also signs the recipient in.
 // REQUIRES can_send(), and that each FoundPage has its page.
 void transmit(FeatureContext& context, const std::string& id, const Recipient& recipient,
-              const std::vector<FoundPage>& pages, OnSendResult on_result);
+              const std::vector<FoundPage>& pages, bool signs_in, OnSendResult on_result);
 
 // REQUIRES can_send(), and a contact that is_personal().
 void send_sign_in_link(FeatureContext& context, const Recipient& recipient, OnSendResult on_result);

@@ -123,6 +123,15 @@ TEST(ApiPageLink, SignsNobodyInThroughAnAddressThatIsListedForSeveralPeople) {
   EXPECT_EQ(team.by_token(team.page()), "");
 }
 
+TEST(ApiPageLink, FollowsWhetherAnAddressIsListedForSomeoneElse) {
+  Entrance team;
+  EXPECT_EQ(team.standing(team.by_token(team.page())), "member");
+  team.apply(listing("U2", R"([{"email": "Ann@example.com"}])"));
+  EXPECT_EQ(team.by_token(team.page()), "");
+  team.apply(listing("U2", R"([{"email": "bob@example.com"}])"));
+  EXPECT_EQ(team.standing(team.by_token(team.page())), "member");
+}
+
 TEST(ApiLinkRequest, IgnoresContactsThatWereChosenBeforeARevocation) {
   Entrance team;
   const std::string contacts =
