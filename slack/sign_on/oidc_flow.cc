@@ -8,6 +8,7 @@
 #include "slack/oncall/admission.h"
 #include "slack/sign_on/find_user.h"
 #include "slack/text/base64.h"
+#include "slack/text/form.h"
 #include "slack/text/sha256.h"
 #include "slack/text/typed_text.h"
 
@@ -22,13 +23,6 @@ constexpr std::chrono::seconds kOidcTimeout{8};
 
 std::string flow_value(const std::string& secret, std::string_view name) {
   return to_base64url(hmac_sha256(secret, name));
-}
-
-std::string encoded_form(const std::vector<std::pair<std::string_view, std::string>>& fields) {
-  std::string form;
-  for (const auto& [name, value] : fields)
-    form.append(form.empty() ? "" : "&") += form_encode(name, value);
-  return form;
 }
 
 std::string identifying_claim(const OidcSettings& settings) {
@@ -128,14 +122,14 @@ void OidcFlow::redirect(const Attempt& attempt) const {
   const std::string verifier = flow_value(attempt.secret, "verifier");
   RouteResponse response = redirect_to(
       endpoint + (endpoint.find('?') == std::string::npos ? '?' : '&') +
-      encoded_form({{"response_type", "code"},
-                    {"client_id", attempt.settings.client_id},
-                    {"redirect_uri", callback_url()},
-                    {"scope", "openid email profile"},
-                    {"state", flow_value(attempt.secret, "state")},
-                    {"nonce", flow_value(attempt.secret, "nonce")},
-                    {"code_challenge", to_base64url(crdt::from_hex(sha256_hex(verifier)))},
-                    {"code_challenge_method", "S256"}}));
+      encode_form({{"response_type", "code"},
+                   {"client_id", attempt.settings.client_id},
+                   {"redirect_uri", callback_url()},
+                   {"scope", "openid email profile"},
+                   {"state", flow_value(attempt.secret, "state")},
+                   {"nonce", flow_value(attempt.secret, "nonce")},
+                   {"code_challenge", to_base64url(crdt::from_hex(sha256_hex(verifier)))},
+                   {"code_challenge_method", "S256"}}));
   response.headers.emplace_back("Set-Cookie",
                                 std::string(kFlowCookie) + '=' + attempt.secret +
                                     "; Path=/api/v1/oidc; HttpOnly; SameSite=Lax; Max-Age=" +
@@ -147,10 +141,10 @@ void OidcFlow::redirect(const Attempt& attempt) const {
 void OidcFlow::redeem_code(const Attempt& attempt, const std::string& code) {
   const OidcSettings& settings = attempt.settings;
   HttpCall call{.url = attempt.provider.token_endpoint,
-                .body = encoded_form({{"grant_type", "authorization_code"},
-                                      {"code", code},
-                                      {"redirect_uri", callback_url()},
-                                      {"code_verifier", flow_value(attempt.secret, "verifier")}}),
+                .body = encode_form({{"grant_type", "authorization_code"},
+                                     {"code", code},
+                                     {"redirect_uri", callback_url()},
+                                     {"code_verifier", flow_value(attempt.secret, "verifier")}}),
                 .content_type = "application/x-www-form-urlencoded"};
   if (attempt.provider.takes_basic_auth) {
     const auto encoded = [](const std::string& text) { return form_encode("", text).substr(1); };
@@ -158,8 +152,8 @@ void OidcFlow::redeem_code(const Attempt& attempt, const std::string& code) {
         "Authorization",
         "Basic " + to_base64(encoded(settings.client_id) + ':' + encoded(settings.client_secret)));
   } else {
-    call.body += '&' + encoded_form({{"client_id", settings.client_id},
-                                     {"client_secret", settings.client_secret}});
+    call.body += '&' + encode_form({{"client_id", settings.client_id},
+                                    {"client_secret", settings.client_secret}});
   }
   ask_provider(attempt, std::move(call),
                [this, attempt](const nlohmann::json& tokens) { take_tokens(attempt, tokens); });

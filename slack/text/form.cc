@@ -114,4 +114,12 @@ std::string form_encode(std::string_view name, std::string_view value) {
   return out;
 }
 
+std::string encode_form(const std::vector<std::pair<std::string_view, std::string>>& fields) {
+  std::string form;
+  for (const auto& [name, value] : fields) {
+    if (!value.empty()) form.append(form.empty() ? "" : "&") += form_encode(name, value);
+  }
+  return form;
+}
+
 }  // namespace slack

@@ -13,6 +13,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "crdt/base/result.h"
@@ -52,5 +53,9 @@ class Form {
 
 // One "name=value" piece for clients that stand in for Slack; pieces are joined with '&'.
 [[nodiscard]] std::string form_encode(std::string_view name, std::string_view value);
+
+// Encodes a whole form. Fields without a value are left out.
+[[nodiscard]] std::string encode_form(
+    const std::vector<std::pair<std::string_view, std::string>>& fields);
 
 }  // namespace slack

@@ -23,11 +23,9 @@ std::string cut_to_bytes(std::string_view text, std::size_t bytes_max) {
 
 HttpCall form_call(std::string url,
                    const std::vector<std::pair<std::string_view, std::string>>& fields) {
-  HttpCall call{.url = std::move(url), .content_type = "application/x-www-form-urlencoded"};
-  for (const auto& [name, value] : fields) {
-    if (!value.empty()) call.body.append(call.body.empty() ? "" : "&") += form_encode(name, value);
-  }
-  return call;
+  return {.url = std::move(url),
+          .body = encode_form(fields),
+          .content_type = "application/x-www-form-urlencoded"};
 }
 
 }  // namespace slack::paging

@@ -59,6 +59,10 @@ RC_GTEST_PROP(Form, DecodesWhatItEncodes, (std::string value)) {
   RC_ASSERT(form->at("b") == "x y");
 }
 
+TEST(Form, LeavesOutEmptyValuesWhenItEncodes) {
+  EXPECT_EQ(encode_form({{"a", ""}, {"b", "x y"}, {"c", ""}, {"d", "&="}}), "b=x+y&d=%26%3D");
+}
+
 RC_GTEST_PROP(Form, NeverCrashes, (std::string body)) {
   const auto form = Form::parse(body);
   if (form) RC_ASSERT(form->size() <= kFormFieldsMax);
