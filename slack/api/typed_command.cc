@@ -6,6 +6,7 @@
 #include "slack/incident/change/apply.h"
 #include "slack/incident/on_call_command.h"
 #include "slack/incident/respond.h"
+#include "slack/users/local_time.h"
 #include "slack/users/people.h"
 
 namespace slack::api {
@@ -42,10 +43,7 @@ OffsetAt caller_offset(const ApiRequest& call) {
   const Caller& caller = call.request.caller;
   if (caller.user.empty()) return [](crdt::WallTime) { return std::chrono::seconds(0); };
   for (const auto& [path, person] : users::find_person_entries(call.context, caller.user)) {
-    if (!call.context.utc_offset(person.time_zone, call.context.slack_time())) continue;
-    return [&context = call.context, zone = person.time_zone](crdt::WallTime time) {
-      return context.utc_offset(zone, time).value_or(std::chrono::seconds(0));
-    };
+    if (auto offset = users::zone_offset(call.context, person.time_zone)) return offset;
   }
   return {};
 }

@@ -17,6 +17,16 @@ crdt::WallTime start_of_week(crdt::WallTime time) {
   return crdt::WallTime(std::chrono::floor<std::chrono::weeks>(since_monday) - kEpochAfterMonday);
 }
 
+std::function<std::chrono::seconds(crdt::WallTime)> zone_offset(
+    const FeatureContext& context, const std::string& zone,
+    std::optional<std::chrono::seconds> current) {
+  if (!current) current = context.utc_offset(zone, context.slack_time());
+  if (!current) return {};
+  return [&context, zone, fallback = *current](crdt::WallTime time) {
+    return context.utc_offset(zone, time).value_or(fallback);
+  };
+}
+
 crdt::WallTime LocalClocks::local(const std::string& user, crdt::WallTime time) {
   const auto [zone, is_new] = zones_.try_emplace(user);
   if (is_new) {

@@ -1,7 +1,10 @@
 // The time of day where each user is, from the directory. An unknown time zone counts as UTC.
 #pragma once
 
+#include <chrono>
+#include <functional>
 #include <map>
+#include <optional>
 #include <string>
 
 #include "slack/feature/context.h"
@@ -10,6 +13,12 @@ namespace slack::users {
 
 // Returns Monday 00:00 of the week that has `time`.
 [[nodiscard]] crdt::WallTime start_of_week(crdt::WallTime time);
+
+// Returns a function that gives the zone's offset from UTC at an instant. For a zone that this peer
+// does not know, it gives `current`, or is empty without that. The context must outlive it.
+[[nodiscard]] std::function<std::chrono::seconds(crdt::WallTime)> zone_offset(
+    const FeatureContext& context, const std::string& zone,
+    std::optional<std::chrono::seconds> current = {});
 
 // Reads each user's time zone once. The context must outlive it.
 class LocalClocks {

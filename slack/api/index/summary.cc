@@ -94,12 +94,10 @@ std::vector<Conflict> open_conflicts(const crdt::Document& document) {
 bool may_see(const Caller& caller, const IncidentSummary& summary, const AppSettings& settings) {
   if (caller.role == Role::kOperator) return true;
   if (caller.role == Role::kResponder && has_name(summary.audience, caller.actor())) return true;
-  if (summary.privacy != Privacy::kPublic || caller.guest) return false;
-  if (caller.user.empty()) return true;
-  // Either workspace can be unknown while Slack is down.
-  if (summary.installation == kDefaultWorkspace || caller.team.empty())
-    return serves_one_workspace(settings);
-  return summary.installation == caller.team || summary.installation == caller.enterprise;
+  if (caller.guest) return false;
+  if (caller.user.empty()) return summary.privacy == Privacy::kPublic;
+  return is_open_to({caller.team, caller.enterprise}, summary.privacy, summary.installation,
+                    settings);
 }
 
 crdt::Result<std::uint64_t> incident_version(FeatureContext& context, const ChannelId& id) {

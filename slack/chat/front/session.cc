@@ -8,6 +8,7 @@
 #include "slack/incident/links/series.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/respond.h"
+#include "slack/users/local_time.h"
 
 namespace slack::chat {
 
@@ -20,9 +21,8 @@ bool is_shown_to(FeatureContext& context, const ChannelId& id, const SlashComman
   if (!document || !notices) return false;
   const Incident incident = read_incident(*document, id);
   const std::string home = incident.channel.value_or(id).installation;
-  const bool nearby = home == sender.installation() ||
-                      (home == kDefaultWorkspace && serves_one_workspace(context.settings()));
-  return (nearby && privacy_of(*document, incident, *notices) == Privacy::kPublic) ||
+  return is_open_to({sender.installation()}, privacy_of(*document, incident, *notices), home,
+                    context.settings()) ||
          (incident.channel && incident.channel->channel == sender.channel_id) ||
          audience_of(*document, incident, *notices).contains(sender.user_id);
 }
@@ -76,13 +76,10 @@ std::optional<users::Answer> Session::look_up_sender() {
 bool Session::look_up_time_zone() {
   const auto lookup = look_up_sender();
   if (!lookup) return false;
-  const std::string& zone = lookup->person.time_zone;
-  const auto offset = lookup->membership ? std::optional(lookup->membership->utc_offset)
-                                         : context().utc_offset(zone, context().slack_time());
-  if (!offset) return true;
-  situation_.sender_offset = [&context = context(), zone, offset](crdt::WallTime time) {
-    return context.utc_offset(zone, time).value_or(*offset);
-  };
+  const auto& member = lookup->membership;
+  situation_.sender_offset =
+      users::zone_offset(context(), lookup->person.time_zone,
+                         member ? std::optional(member->utc_offset) : std::nullopt);
   return true;
 }
 

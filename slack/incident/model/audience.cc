@@ -112,6 +112,14 @@ std::set<std::string> audience_of(const crdt::Document& document, const Incident
   return audience;
 }
 
+bool is_open_to(const Tenant& viewer, Privacy privacy, std::string_view home,
+                const AppSettings& settings) {
+  if (privacy != Privacy::kPublic) return false;
+  // Either workspace can be unknown while Slack is down.
+  if (home == kDefaultWorkspace || viewer.team.empty()) return serves_one_workspace(settings);
+  return home == viewer.team || home == viewer.enterprise;
+}
+
 bool is_shut_out(const crdt::Document& document, const Incident& incident,
                  const crdt::Document& notices, const std::string& user) {
   const bool known = notices.winner(kMembersListedPath) != nullptr || has_left(document, user) ||

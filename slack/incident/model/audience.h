@@ -38,6 +38,11 @@ enum class Privacy { kUnknown, kPublic, kPrivate };
                                                 const Incident& incident,
                                                 const crdt::Document& notices);
 
+// Whether every full member of the viewer's workspace may see an incident, whatever its audience.
+// `home` is the installation of its channel, or else the one in its name.
+[[nodiscard]] bool is_open_to(const Tenant& viewer, Privacy privacy, std::string_view home,
+                              const AppSettings& settings);
+
 // Whether the user is known to have no access. It is false for a user who may be in the channel.
 [[nodiscard]] bool is_shut_out(const crdt::Document& document, const Incident& incident,
                                const crdt::Document& notices, const std::string& user);
