@@ -15,6 +15,7 @@
 #include "node/cli/cluster/init.h"
 #include "node/cli/cluster/invite.h"
 #include "node/cli/cluster/join.h"
+#include "node/cli/cluster/maintenance.h"
 #include "node/cli/cluster/peers.h"
 #include "node/cli/cluster/serve.h"
 #include "node/cli/cluster/sign_ins.h"
@@ -68,7 +69,8 @@ void add_commands(CLI::App& app, node::cli::Action& action) {
   group("Run a cluster",
         {add_invite, add_peers, add_admins, add_sign_ins, add_config, add_forget, add_audit});
   group("Manage the Slack app", {add_manifest, add_onboard, add_personas});
-  group("Work with incidents", {add_ir, add_apply, add_alerts, add_models, add_replay, add_events});
+  group("Work with incidents",
+        {add_ir, add_apply, add_alerts, add_maintenance, add_models, add_replay, add_events});
   group("Back up and restore", {add_backup, add_restore, add_export, add_import});
   group("Configure your shell", {add_completion});
 }

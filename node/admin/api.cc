@@ -209,6 +209,11 @@ bool serve_admin(AdminContext& context, const HttpRequest& http) {
   const bool open = match.route != nullptr && match.route->access == Access::kOpen;
   if (const auto refusal = open ? std::nullopt : identify(context, http, identity)) {
     refuse(context.effects, http, refusal->status, refusal->why);
+    // Amazon SNS sends its password only after this challenge.
+    if (refusal->status == 401 && slack::is_delivery_path(path)) {
+      context.effects.replies.back().headers.emplace_back("WWW-Authenticate",
+                                                          R"(Basic realm="Muster")");
+    }
     return false;
   }
   serve_caller(context, http, std::move(match), identity);

@@ -4,6 +4,7 @@
 
 #include "node/admin/apply.h"
 #include "node/admin/grants.h"
+#include "node/core/sender_token.h"
 #include "slack/feature/route.h"
 #include "slack/feature/web_page.h"
 #include "slack/oncall/roster.h"
@@ -15,8 +16,12 @@ constexpr std::string_view kGrantsUnknown =
     "this peer cannot check granted tokens or sign-ins at the moment; use operator.token or "
     "reader.token from its data directory, or try another peer";
 constexpr std::string_view kSenderNeedsToken =
-    "a sender of alerts needs a token that is not revoked; send \"Authorization: Bearer TOKEN\" "
-    "with one from `muster admins grant NAME --role alerts`";
+    "a sender of alerts needs a token that is not revoked, from `muster admins grant NAME --role "
+    "alerts`; send it as \"Authorization: Bearer TOKEN\", as the password of basic authentication, "
+    "as ?token=TOKEN, or as PagerDuty's routing_key";
+constexpr std::string_view kOnlySendersOmitBearer =
+    "only a token with the role alerts may be in a URL, a body or basic authentication, where "
+    "others can see it; grant one with `muster admins grant NAME --role alerts`";
 
 std::optional<AccessRefusal> identify_session(AdminContext& context, const HttpRequest& http,
                                               const slack::Credential& cookie, Identity& identity) {
@@ -77,8 +82,9 @@ std::optional<slack::Credential> session_credential(const HttpRequest& http) {
 std::optional<AccessRefusal> identify(AdminContext& context, const HttpRequest& http,
                                       Identity& identity) {
   const bool versioned = http.target.starts_with(slack::kApiPrefix);
-  const bool from_sender = http.target.starts_with(slack::kAlertDeliveryPrefix);
-  if (bearer_token(http.authorization).empty()) {
+  const bool from_sender = slack::is_delivery_path(http.target);
+  const std::string authorization = sender_authorization(http);
+  if (bearer_token(authorization).empty()) {
     const auto cookie = versioned ? session_credential(http) : std::nullopt;
     if (cookie) return identify_session(context, http, *cookie, identity);
     if (from_sender) return AccessRefusal{401, std::string(kSenderNeedsToken)};
@@ -87,14 +93,17 @@ std::optional<AccessRefusal> identify(AdminContext& context, const HttpRequest& 
                          "operator.token or reader.token from the peer's data directory, or with a "
                          "token from `muster admins grant`"};
   }
-  const TokenSearch found = search_tokens(context, http.authorization);
+  const TokenSearch found = search_tokens(context, authorization);
   if (found.token) {
+    if (authorization != http.authorization && found.token->role != AdminRole::kAlerts) {
+      return AccessRefusal{403, std::string(kOnlySendersOmitBearer)};
+    }
     identity = {*found.token, {found.token->role, found.token->name}};
     return std::nullopt;
   }
   // Alert sources and load balancers retry a 503 at once. The older routes keep their status.
   if (found.grants_unknown)
-    return AccessRefusal{versioned ? 503 : 401, std::string(kGrantsUnknown)};
+    return AccessRefusal{versioned || from_sender ? 503 : 401, std::string(kGrantsUnknown)};
   if (from_sender) return AccessRefusal{401, std::string(kSenderNeedsToken)};
   return AccessRefusal{
       401,

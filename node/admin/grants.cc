@@ -16,6 +16,7 @@
 #include "gossip/crypto/noise_keys.h"
 #include "node/admin/audit.h"
 #include "node/admin/revocation.h"
+#include "slack/json/json_reader.h"
 #include "slack/text/typed_text.h"
 
 namespace node {
@@ -268,10 +269,23 @@ void grant_token(AdminContext& context, const AdminRequest& request, const json&
 
 }  // namespace
 
+std::string name_of_token(crdt::Repository& repository, std::string_view token) {
+  if (!is_routing_key(token)) return std::string(token.substr(0, token.rfind('.')));
+  const auto grants = repository.document(std::string(kGrantsKey));
+  if (!grants) return {};
+  const std::string hash = crdt::to_hex(gossip::view_of(hash_token(token)));
+  std::string name;
+  for_each_below(**grants, kToken, [&](const auto&, const auto& leaves, std::string_view rest) {
+    for (const crdt::Leaf& leaf : leaves) {
+      if (leaf.value.ends_with(hash)) name = crdt::unescape_part(rest);
+    }
+  });
+  return name;
+}
+
 std::optional<AdminToken> find_granted(crdt::Repository& repository,
                                        std::string_view authorization) {
-  const std::string_view shown = bearer_token(authorization);
-  const std::string name(shown.substr(0, std::min(shown.rfind('.'), shown.size())));
+  const std::string name = name_of_token(repository, bearer_token(authorization));
   return find_valid_grant(repository, name, [&](const AdminToken& token) {
     return find_token(authorization, {token}) != nullptr;
   });
@@ -316,7 +330,13 @@ void serve_grant(AdminContext& context, const AdminRequest& request) {
 }
 
 void serve_new_token(AdminContext& context, const AdminRequest& request) {
-  const std::string token = text_in(request.body, "name") + '.' + context.draw_secret();
+  const bool routing_key = slack::true_at(request.body, "routing_key");
+  if (routing_key && slack::role_named(text_in(request.body, "role")) != AdminRole::kAlerts) {
+    return refuse(context, request, 400, R"(a routing key needs the role "alerts")");
+  }
+  const std::string secret = context.draw_secret();
+  const std::string token = routing_key ? secret.substr(0, kRoutingKeyChars)
+                                        : text_in(request.body, "name") + '.' + secret;
   json body = request.body;
   body["hash"] = crdt::to_hex(gossip::view_of(hash_token(token)));
   grant_token(context, request, body, {{"token", token}});

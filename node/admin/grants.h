@@ -38,6 +38,10 @@ inline constexpr std::size_t kGrantsMax = 1'000;
 [[nodiscard]] std::optional<AdminToken> find_granted(crdt::Repository& repository,
                                                      std::string_view authorization);
 
+// Returns the name that a token begins with, or that a routing key was granted under, even if it is
+// revoked. The token need not be valid.
+[[nodiscard]] std::string name_of_token(crdt::Repository& repository, std::string_view token);
+
 // Whether a token that find_granted() returned is still valid, with the same role.
 [[nodiscard]] bool is_granted(crdt::Repository& repository, const AdminToken& token);
 

@@ -21,6 +21,14 @@ std::string draw_token(crdt::Rng& rng, std::string_view name) {
   return std::string(name) + "." + crdt::to_hex(gossip::view_of(secret));
 }
 
+std::string draw_routing_key(crdt::Rng& rng) {
+  return draw_token(rng, "").substr(1, kRoutingKeyChars);
+}
+
+bool is_routing_key(std::string_view token) {
+  return token.size() == kRoutingKeyChars && token.find('.') == std::string_view::npos;
+}
+
 TokenHash hash_token(std::string_view token) {
   TokenHash hash{};
   CHECK(crypto_generichash(hash.data(), hash.size(), crdt::unsigned_data(token), token.size(),

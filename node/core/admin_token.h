@@ -32,6 +32,11 @@ struct AdminToken {
 
 [[nodiscard]] std::string draw_token(crdt::Rng& rng, std::string_view name);
 
+// A routing key is a token of 32 hexadecimal digits without a name, as PagerDuty's clients expect.
+inline constexpr std::size_t kRoutingKeyChars = 32;
+[[nodiscard]] std::string draw_routing_key(crdt::Rng& rng);
+[[nodiscard]] bool is_routing_key(std::string_view token);
+
 [[nodiscard]] TokenHash hash_token(std::string_view token);
 
 // The token in an Authorization header; empty where it holds none.

@@ -16,11 +16,11 @@ constexpr std::uint64_t kChannelWaitSecondsMax = 60;  // It normally takes two s
 
 std::string delivery_advice(const std::string& cause) {
   if (cause == "invalid_token" || cause == "wrong_role") {
-    return "Give the sender a token from `muster admins grant NAME --role alerts`, as a bearer "
-           "token";
+    return "Give the sender a token from `muster admins grant NAME --role alerts`";
   }
   if (cause == "wrong_route") {
-    return "POST to /api/v1/alerts/alertmanager or /api/v1/alerts/grafana";
+    return "POST to /api/v1/alerts/SOURCE or /v2/enqueue on the admin listener, and declare each "
+           "heartbeat";
   }
   if (cause == "too_large") return "Check the sender's token, and lower its maximum of alerts";
   if (cause == "timeout") return "Check the network between the sender and this peer";

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "crdt/base/check.h"
+#include "node/core/sender_token.h"
 #include "slack/feature/route.h"
 
 namespace node {
@@ -23,11 +24,9 @@ constexpr std::string_view kGiveUp =
 // The admin route whose answer waits for a change.
 constexpr std::string_view kLongPollPath = "/api/v1/changes";
 
-// The query of an OAuth callback contains the authorization code.
+// A query can hold a token or an authorization code, also if the path is mistyped.
 std::string logged_request_line(const HttpRequest& request) {
-  const std::string path = request.target.substr(0, request.target.find('?'));
-  const bool secret = path.find("/slack/oauth") != std::string::npos;
-  return request.method + " " + (secret ? path : request.target);
+  return request.method + " " + request.target.substr(0, request.target.find('?'));
 }
 
 }  // namespace
@@ -214,9 +213,9 @@ void HttpConnection::refuse(int status, std::string_view text) {
   keep_alive_ = false;
   const bool admin = host_.listener() == Listener::kAdmin;  // Its clients expect JSON errors.
   if (const HttpRequest& request = parser_.partial();
-      admin && request.target.starts_with(slack::kAlertDeliveryPrefix)) {
-    static_cast<void>(
-        host_.intake().submit(DeliveryRefused{request.authorization, status, std::string(text)}));
+      admin && slack::is_delivery_path(request.target)) {
+    static_cast<void>(host_.intake().submit(
+        DeliveryRefused{sender_authorization(request), status, std::string(text)}));
   }
   const std::string body =
       admin ? slack::error_response(status, text).body : std::string(text) + '\n';

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "node/admin/api.h"
+#include "node/core/sender_token.h"
 #include "node/web/routes.h"
 #include "slack/features.h"
 #include "slack/inbound/http.h"
@@ -45,16 +46,18 @@ BodyLimit BodyLimits::on_public(const HttpRequest& head) const {
 BodyLimit BodyLimits::on_admin(const HttpRequest& head, const std::vector<AdminToken>& local_tokens,
                                const std::vector<AdminToken>& granted) const {
   const BodyLimit limit = route_body_limit(admin_routes_, head);
-  if (limit.bytes_max > kAnonymousBytesMax && head.authorization.empty()) {
+  if (head.target == slack::kPagerDutyEventsPath) return limit;  // Its token is in the body.
+  const std::string authorization = sender_authorization(head);
+  if (limit.bytes_max > kAnonymousBytesMax && authorization.empty()) {
     return {kAnonymousBytesMax, "for a request without a token"};
   }
   if (limit.bytes_max <= kUnverifiedBytesMax) return limit;
   const AdminToken* token = find_token(head.authorization, local_tokens);
   if (token != nullptr && token->role == AdminRole::kOperator) return limit;
-  if (!head.target.starts_with(slack::kAlertDeliveryPrefix)) {
+  if (!slack::is_delivery_path(head.target)) {
     return {kUnverifiedBytesMax, "for any token but this peer's operator.token"};
   }
-  token = find_token(head.authorization, granted);
+  token = find_token(authorization, granted);
   if (token != nullptr && permits(slack::Access::kAlerts, token->role)) return limit;
   return {kUnverifiedBytesMax, "for a token that may not deliver alerts"};
 }

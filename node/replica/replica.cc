@@ -216,8 +216,10 @@ class Replica::Impl {
   SlackEndpoint slack_{core_, router_};
   FeatureRoutes routes_{core_, features_, held_};
   AdminEndpoint admin_{core_, routes_, held_};
-  AlertRefusals refusals_{core_.now, core_.effects, [this](std::string_view name) {
-                            return role_of_name(core_.repository, name);
+  AlertRefusals refusals_{core_.now, core_.effects, [this](std::string_view token) {
+                            const std::string name = name_of_token(core_.repository, token);
+                            const auto role = role_of_name(core_.repository, name);
+                            return role ? std::optional(AdminToken{name, *role}) : std::nullopt;
                           }};
   Health health_{core_, began_};
   Retention retention_{core_, began_};

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "node/core/sender_token.h"
 #include "slack/feature/route.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/utf8.h"
@@ -33,10 +34,14 @@ std::string_view refusal_cause(int status) {
 }  // namespace
 
 void AlertRefusals::watch(const HttpRequest& http) {
-  const bool on_route = http.target.starts_with(slack::kAlertDeliveryPrefix);
-  if (http.method == "GET" || (!on_route && http.authorization.empty())) return;
-  watched_.emplace(http.exchange,
-                   Watched{http.authorization, on_route && http.listener == Listener::kAdmin});
+  const bool on_route = slack::is_delivery_path(http.target);
+  std::string authorization = sender_authorization(http);
+  // A heartbeat may use GET, but so does anybody who opens the address in a browser.
+  if (on_route ? http.method == "GET" && authorization.empty()
+               : http.method == "GET" || authorization.empty())
+    return;
+  watched_.emplace(http.exchange, Watched{std::move(authorization),
+                                          on_route && http.listener == Listener::kAdmin});
 }
 
 void AlertRefusals::collect() {
@@ -48,7 +53,8 @@ void AlertRefusals::collect() {
     if (on_route) {
       add({authorization, reply.status,
            slack::string_at(slack::parse_json(reply.body).value_or(nullptr), "error")});
-    } else if (role_of_name_(token_name(authorization)) == AdminRole::kAlerts) {
+    } else if (find_token_(bearer_token(authorization)).value_or(AdminToken()).role ==
+               AdminRole::kAlerts) {
       add({authorization, 404, "its URL is not an alert route of the admin listener"});
     }
   }
@@ -68,8 +74,8 @@ void AlertRefusals::add(const DeliveryRefused& refused) {
 std::string AlertRefusals::token_name(const std::string& authorization) {
   const std::string_view token = bearer_token(authorization);
   if (token.empty()) return "(none)";
-  const std::string_view name = token.substr(0, token.rfind('.'));
-  return role_of_name_(name) ? std::string(name) : "(unknown)";
+  const auto known = find_token_(token);
+  return known ? known->name : "(unknown)";
 }
 
 std::vector<AlertRefusal> AlertRefusals::status() const {

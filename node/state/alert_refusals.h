@@ -17,11 +17,12 @@ namespace node {
 
 class AlertRefusals {
  public:
-  using RoleOfName = std::function<std::optional<AdminRole>(std::string_view name)>;
+  // Returns the name and the role that a token has or had, or nothing if it has no known name.
+  using FindToken = std::function<std::optional<AdminToken>(std::string_view token)>;
 
   // `now` and `effects` are those of the replica's current step.
-  AlertRefusals(const crdt::Now& now, Effects& effects, RoleOfName role_of_name)
-      : now_(now), effects_(effects), role_of_name_(std::move(role_of_name)) {}
+  AlertRefusals(const crdt::Now& now, Effects& effects, FindToken find_token)
+      : now_(now), effects_(effects), find_token_(std::move(find_token)) {}
 
   // Watches for the reply if the request may be a delivery, also one to a wrong address.
   void watch(const HttpRequest& http);
@@ -49,7 +50,7 @@ class AlertRefusals {
 
   const crdt::Now& now_;
   Effects& effects_;
-  RoleOfName role_of_name_;
+  FindToken find_token_;
   std::map<ExchangeId, Watched> watched_;
   std::map<std::pair<std::string, std::string_view>, Entry> entries_;  // By token and cause.
 };

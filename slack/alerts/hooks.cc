@@ -3,7 +3,11 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/alerts/events/mapping.h"
+#include "slack/alerts/heartbeats/heartbeat.h"
+#include "slack/alerts/heartbeats/sender.h"
 #include "slack/alerts/rules.h"
+#include "slack/feature/shared_config.h"
 #include "slack/incident/hooks.h"
 #include "slack/json/json_reader.h"
 #include "slack/oncall/review.h"
@@ -18,14 +22,6 @@ struct RuleProblem {
 };
 
 std::string rule_path(std::size_t index) { return "$.rules[" + std::to_string(index) + ']'; }
-
-bool looks_like_regex(std::string_view pattern) {
-  const auto has = [&](std::string_view part) { return pattern.find(part) != pattern.npos; };
-  return pattern.find_first_of("^~!=") == 0 || pattern.ends_with('$') ||
-         pattern.find_first_of("|\\?") != pattern.npos || has(".+") || has(".*") ||
-         (has("[") && has("]")) || (has("{") && has("}")) ||
-         (pattern.starts_with('(') && pattern.ends_with(')'));
-}
 
 // Whether some alert may match both rules.
 bool may_overlap(const Rule& a, const Rule& b) {
@@ -170,6 +166,16 @@ Findings check_stored_rules(const nlohmann::json& response) {
   return findings;
 }
 
+constexpr std::size_t kSourcesMax = 200;
+
+crdt::Result<void> validate_source(std::string_view name, std::string_view json) {
+  for (const std::string_view taken :
+       {"alertmanager", "grafana", "heartbeat", "heartbeats", "opsgenie", "pagerduty"}) {
+    if (name == taken && json != "null") return crdt::Error("$: this name is reserved");
+  }
+  return validate_named<parse_mapping>(name, json);
+}
+
 }  // namespace
 
 Hooks alert_hooks() {
@@ -177,8 +183,18 @@ Hooks alert_hooks() {
                            .validate = validate_rules,
                            .section = "alerts",
                            .review = review_rules,
-                           .admit = admit_rules}},
-          .health_checks = {{"/config?prefix=incident/alerts", check_stored_rules}}};
+                           .admit = admit_rules},
+                          {.key = kSourceKeys,
+                           .validate = validate_source,
+                           .section = "sources",
+                           .count_max = kSourcesMax},
+                          {.key = kHeartbeatKeys,
+                           .validate = validate_named<parse_heartbeat>,
+                           .section = "heartbeats",
+                           .count_max = kHeartbeatsMax}},
+          .config_sections = {heartbeat_config_section()},
+          .health_checks = {{"/config?prefix=incident/alerts", check_stored_rules}},
+          .requests_max = 1};
 }
 
 }  // namespace slack::alerts

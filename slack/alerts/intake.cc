@@ -48,14 +48,6 @@ std::vector<FiringId> ids_of(const Alerts& alerts) {
   return ids;
 }
 
-// A token's name cannot be used again, so its replacement is NAME.v2, then NAME.v3.
-std::string_view sender_of(std::string_view token) {
-  const std::size_t suffix = token.rfind(".v");
-  const bool versioned =
-      suffix != token.npos && crdt::number_in<std::uint32_t>(token.substr(suffix + 2));
-  return versioned ? token.substr(0, suffix) : token;
-}
-
 // Release 0.2.0 has one group for all tokens. It stays in use while such a peer runs, and for as
 // long as its alerts are delivered.
 crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, const Batch& batch) {
@@ -68,7 +60,7 @@ crdt::Result<Group> find_group(const Intake& intake, const Payload& payload, con
   };
   auto own = load_group(context, group_key({actor, payload.group_key, batch.workspace, visibility,
                                             sender_of(intake.token)}));
-  if (!own || knows_any(*own) || own->open_episode() != nullptr) return own;
+  if (!own || !payload.repeats || knows_any(*own) || own->open_episode() != nullptr) return own;
   auto shared =
       load_group(context, group_key({actor, payload.group_key, batch.workspace, visibility}));
   if (!shared || knows_any(*shared) || context.has_older_peer(kTokenGroupsVersion)) return shared;
@@ -167,7 +159,7 @@ class BatchIntake {
     for (auto& [alert, demand] : rank(alerts)) {
       const bool shown = !episode.firings.contains(alert->id) && texts++ < kListedAlertsMax;
       std::string text = shown ? alert_text(*alert, intake_.token) : "";
-      reports.push_back({alert->id, std::move(text), std::move(demand)});
+      reports.push_back({alert->id, std::move(text), std::move(demand), alert->labels});
     }
     return reports;
   }
@@ -190,8 +182,16 @@ class BatchIntake {
     recorder_.mark(episode, left_out);
   }
 
+  // A private alert that is never repeated would lose its text in the public summary. Its rule's
+  // people get a private one.
+  [[nodiscard]] bool has_private_summary() const { return batch_.is_private && !payload_.repeats; }
+
   std::optional<Recorder> load_summary() {
-    auto summary = load_group(intake_.recording.context, summary_key(batch_.workspace));
+    std::string key = summary_key(batch_.workspace);
+    if (has_private_summary()) {
+      key = group_key({key, Demand{{}, highest_demand(batch_.firing).rule}.encode()});
+    }
+    auto summary = load_group(intake_.recording.context, key);
     failed_ |= !summary;
     if (!summary) return std::nullopt;
     return Recorder(intake_.recording, *std::move(summary));
@@ -208,7 +208,7 @@ class BatchIntake {
       return shown_in.has_value();
     });
     if (unseen.empty() && !batch_.is_private) {
-      summary_ = {IntakeAction::kRepeated, closed_summary};
+      summary_ = {IntakeAction::kRepeated, closed_summary, summary->group().key};
       return;
     }
     // A summary does not say what a private group is about, so closing it does not close that.
@@ -230,17 +230,22 @@ class BatchIntake {
   }
 
   void cap(Recorder& summary, const Alerts& alerts) {
-    Report entry{summary_entry(recorder_.group().key, alerts.back()->id.start),
-                 batch_.is_private ? "A private group" : summary_text(alerts),
-                 {highest_demand(alerts).severity}};
+    Report entry{
+        summary_entry(recorder_.group().key, alerts.back()->id.start),
+        batch_.is_private && !has_private_summary() ? "A private group" : summary_text(alerts),
+        {highest_demand(alerts).severity}};
+    if (has_private_summary()) entry.demand.rule = highest_demand(alerts).rule;
     entry.demand.rule.workspace = batch_.workspace;
+    entry.labels = alerts.front()->labels;
+    for (const Alert* alert : alerts) entry.labels = common_labels(entry.labels, alert->labels);
     for (auto& [alert, demand] : rank(alerts)) entry.demand.policies.merge(demand.policies);
     const Episode* open = summary.group().open_episode();
     const bool was_listed = open != nullptr && open->firings.contains(entry.id);
     const ChannelId incident = add_to_summary(summary, intake_.rules.storm, entry, ids_of(alerts));
     failed_ |= !summary.finish();
     const bool repeats = was_listed && !summary.changed();
-    summary_ = {repeats ? IntakeAction::kRepeated : IntakeAction::kCapped, incident};
+    summary_ = {repeats ? IntakeAction::kRepeated : IntakeAction::kCapped, incident,
+                summary.group().key};
   }
 
   [[nodiscard]] std::string summary_text(const Alerts& alerts) const {
@@ -269,9 +274,7 @@ class BatchIntake {
 
   void note_group_resolved(crdt::WallTime end) {
     Episode* open = recorder_.group().open_episode();
-    if (open != nullptr && open->has_unlisted()) {
-      recorder_.note_once(*open, "all", EventType::kAlertResolved, "All alerts of the group");
-    }
+    if (open != nullptr && open->has_unlisted()) recorder_.end_unlisted(*open);
     auto summary = load_summary();
     if (!summary) return;
     summary->end({summary_entry(recorder_.group().key, batch_.resolved.back()->id.start), end});
@@ -296,6 +299,13 @@ std::string_view action_name(IntakeAction action) {
   return kNames.at(static_cast<std::size_t>(action));
 }
 
+std::string_view sender_of(std::string_view token) {
+  const std::size_t suffix = token.rfind(".v");
+  const bool versioned =
+      suffix != token.npos && crdt::number_in<std::uint32_t>(token.substr(suffix + 2));
+  return versioned ? token.substr(0, suffix) : token;
+}
+
 std::string lead_of(const Intake& intake, const Rule& rule) {
   if (rule.lead_schedule.empty()) return rule.lead;
   const auto [known, added] = intake.on_call.try_emplace(rule.lead_schedule);
@@ -317,8 +327,10 @@ crdt::Result<Receipt> receive(const Intake& intake, const Payload& payload) {
       resumed.emplace_back(*alert).id = id;
       alert = &resumed.back();
     }
-    const auto done = BatchIntake(intake, payload, batch, *std::move(group)).run();
+    const std::string key = group->key;
+    auto done = BatchIntake(intake, payload, batch, *std::move(group)).run();
     if (!done) return crdt::Error("this peer could not store the alerts; try another one");
+    done->group = key;
     if (done->action > receipt.action) receipt = *done;
   }
   return receipt;

@@ -22,6 +22,9 @@ enum class IntakeAction { kIgnored, kUnmatched, kRepeated, kUpdated, kCapped, kO
 struct Receipt {
   IntakeAction action = IntakeAction::kIgnored;
   std::optional<ChannelId> incident{};
+  // If a storm's summary has taken the alerts: the key of its group.
+  std::string summary{};
+  std::string group{};  // The key of the alerts' own group.
 };
 
 struct Intake {
@@ -33,6 +36,9 @@ struct Intake {
 
 // The version of the feature from which groups are kept apart by token.
 inline constexpr std::uint16_t kTokenGroupsVersion = 2;
+
+// A token's name cannot be used again, so its replacement is NAME.v2, then NAME.v3. Returns NAME.
+[[nodiscard]] std::string_view sender_of(std::string_view token);
 
 // Returns the lead that the rule appoints now, or "".
 [[nodiscard]] std::string lead_of(const Intake& intake, const Rule& rule);

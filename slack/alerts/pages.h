@@ -1,7 +1,8 @@
 // Pages the policies that alerts ask for.
 //
 // An alert joins a page of its policy that has a step to come. Otherwise it starts another. A page
-// stops when all of its alerts have ended.
+// stops when all of its alerts have ended. Alerts that are in maintenance share pages only with each
+// other.
 #pragma once
 
 #include <cstddef>
@@ -10,6 +11,7 @@
 
 #include "slack/alerts/group.h"
 #include "slack/incident/change/draft.h"
+#include "slack/oncall/maintenance.h"
 
 namespace slack::alerts {
 
@@ -21,16 +23,25 @@ struct PageRequest {
   std::string policy;
   FiringId firing;
   std::string text;  // Markup.
+  Labels labels{};
   // It raises the incident's severity, and so does not wait for the next step of an earlier page.
   bool raises = false;
   // The timeline has no room for it, so its repeats and its end cannot be recognized. It pages only
-  // if it began after the policy's latest page and acknowledgement, and its page never stops.
+  // if it began after the policy's latest page and acknowledgement, and its page stops only when
+  // the whole group has ended.
   bool unlisted = false;
 };
 
 // `policy_steps` counts the policy's steps with their repetitions.
-void page_for_alert(Draft& draft, const PageRequest& request, std::size_t policy_steps);
+void page_for_alert(Draft& draft, const PageRequest& request, std::size_t policy_steps,
+                    const oncall::Maintenance& maintenance);
 
-void end_firing_in_pages(crdt::Edit& edit, const FiringId& id);
+// Adds the alert to the pages that its rule's playbook has just started, so that they are held.
+void join_playbook_pages(crdt::Edit& edit, const FiringId& id, const Labels& labels);
+
+// Stands for all unlisted alerts of a page, in place of a firing's text.
+inline constexpr std::string_view kUnlistedFirings = "unlisted";
+
+void end_firing_in_pages(crdt::Edit& edit, std::string_view firing);
 
 }  // namespace slack::alerts

@@ -31,12 +31,6 @@ std::optional<crdt::WallTime> parse_alert_time(const std::string& raw) {
   return std::max<crdt::WallTime>(*time + milliseconds(millis.value_or(0)), crdt::WallTime{});
 }
 
-std::string scalar_text(const nlohmann::json& value) {
-  if (value.is_null()) return {};
-  return value.is_string() ? std::string(trim(value.get_ref<const std::string&>()))
-                           : json_text(value);
-}
-
 // As in Prometheus, a label with an empty value does not exist.
 Labels read_labels(const ValueReader& object) {
   Labels labels;
@@ -158,13 +152,10 @@ crdt::Result<Payload> parse_payload(std::string_view body) {
   return payload;
 }
 
-std::string_view label_value(const Labels& labels, std::string_view name) {
-  if (const auto exact = labels.find(name); exact != labels.end()) return exact->second;
-  const auto same = [](char a, char b) { return to_lower(a) == to_lower(b); };
-  for (const auto& [key, value] : labels) {
-    if (std::ranges::equal(key, name, same)) return value;
-  }
-  return {};
+std::string scalar_text(const nlohmann::json& value) {
+  if (value.is_null()) return {};
+  return value.is_string() ? std::string(trim(value.get_ref<const std::string&>()))
+                           : json_text(value);
 }
 
 }  // namespace slack::alerts

@@ -3,7 +3,7 @@
 
 #include <compare>
 #include <cstdint>
-#include <map>
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,10 +11,9 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/base/result.h"
+#include "slack/text/labels.h"
 
 namespace slack::alerts {
-
-using Labels = std::map<std::string, std::string, std::less<>>;
 
 // One period in which an alert fires. The fingerprint alone recurs in the next period.
 struct FiringId {
@@ -41,6 +40,8 @@ struct Alert {
   Labels annotations{};
   std::string values{};  // Of Grafana's queries, such as "A=97.5, B=1".
   std::vector<AlertLink> links{};
+  std::string title{};                    // If set, it replaces the label "alertname" in texts.
+  std::optional<crdt::WallTime> since{};  // If set, it replaces the id's start in texts.
 };
 
 struct Payload {
@@ -48,12 +49,13 @@ struct Payload {
   Labels group_labels;
   std::vector<Alert> alerts;  // Sorted by id, without duplicates.
   std::size_t truncated = 0;  // How many more the sender left out.
+  bool repeats = true;        // Whether the sender delivers a firing alert again.
 };
 
 // Ignores unknown keys. An error starts with the JSON path or the line of its cause.
 [[nodiscard]] crdt::Result<Payload> parse_payload(std::string_view body);
 
-// Returns "" if there is no such entry. The name's case does not matter.
-[[nodiscard]] std::string_view label_value(const Labels& labels, std::string_view name);
+// Returns a string without surrounding white space, "" for null, and otherwise JSON text.
+[[nodiscard]] std::string scalar_text(const nlohmann::json& value);
 
 }  // namespace slack::alerts

@@ -49,7 +49,7 @@ bool report_unseen_firings(Recorder& recorder, const Settings& settings) {
       // Without the mark, the incident's document is older than the group's.
       if (!firing.demand || !episode.marks.contains(id.text())) continue;
       if (std::ranges::any_of(episodes, is_covering)) continue;
-      reports.push_back({id, recorder.text_of(episode, id), *firing.demand});
+      reports.push_back(recorder.report_of(episode, id));
       title = recorder.first_title_of(episode);
       if (title.empty() || reports.back().text.empty()) return false;
     }

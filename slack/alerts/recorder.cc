@@ -7,6 +7,7 @@
 #include "slack/alerts/episodes.h"
 #include "slack/feature/packed.h"
 #include "slack/incident/change/apply.h"
+#include "slack/incident/change/page_changes.h"
 #include "slack/incident/settings/store.h"
 #include "slack/incident/vocabulary/alert_source.h"
 #include "slack/oncall/roster.h"
@@ -99,11 +100,15 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
                                      std::size_t listed_max) {
   std::vector<FiringId> listed;
   std::vector<FiringId> unlisted;
-  std::map<std::string, const Report*> newest_unlisted;  // By policy.
+  // By policy: the newest unlisted firing, with the labels that all of them share.
+  std::map<std::string, PageRequest> unlisted_pages;
   std::string highest = highest_severity(recording_.settings, episode);
   const auto ended = static_cast<std::size_t>(std::ranges::count_if(
       episode.firings, [](const auto& firing) { return firing.second.end.has_value(); }));
   const std::size_t room = listed_max + std::min(ended, kEndedFiringsMax);
+  const bool all_held = std::ranges::all_of(reports, [&](const Report& report) {
+    return maintenance().covering(report.labels, recording_.context.cluster_time()) != nullptr;
+  });
   for (const Report& report : reports) {
     if (episode.firings.contains(report.id)) {
       page_added_policies(episode, report);
@@ -115,8 +120,10 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
     } else if (episode.firings.size() >= room) {
       unlisted.push_back(report.id);
       for (const std::string& policy : report.demand.policies) {
-        const Report*& newest = newest_unlisted[policy];
-        if (newest == nullptr || newest->id < report.id) newest = &report;
+        PageRequest request{policy, report.id, report.text, report.labels, false, true};
+        PageRequest& kept = unlisted_pages.try_emplace(policy, request).first->second;
+        request.labels = kept.labels = common_labels(kept.labels, report.labels);
+        if (kept.firing < report.id) kept = std::move(request);
       }
       continue;
     }
@@ -127,15 +134,21 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
     episode.firings.emplace(report.id, Firing{now_, {}, report.demand});
     listed.push_back(report.id);
     count("alerts_fired");
+    if (all_held && (raises || opened_ == episode.incident)) {
+      update(episode.incident.incident_key(),
+             [&](crdt::Edit& edit) { join_playbook_pages(edit, report.id, report.labels); });
+    }
     for (const std::string& policy : report.demand.policies) {
-      page(episode, {policy, report.id, report.text, raises});
+      page(episode, {policy, report.id, report.text, report.labels, raises});
     }
   }
-  for (const auto& [policy, newest] : newest_unlisted) {
-    page(episode, {.policy = policy, .firing = newest->id, .text = newest->text, .unlisted = true});
-  }
+  for (const auto& [policy, request] : unlisted_pages) page(episode, request);
   mark(episode, listed);
   return unlisted;
+}
+
+const oncall::Maintenance& Recorder::maintenance() {
+  return maintenance_ ? *maintenance_ : maintenance_.emplace(recording_.context);
 }
 
 // A group in a storm's summary can gain an alert, and a rule can gain a policy.
@@ -145,7 +158,7 @@ void Recorder::page_added_policies(Episode& episode, const Report& report) {
   for (const std::string& policy : report.demand.policies) {
     if (!firing.demand->policies.insert(policy).second) continue;
     remember('f', episode, report.id.text(), firing.demand->encode());
-    page(episode, {policy, report.id, report.text});
+    page(episode, {policy, report.id, report.text, report.labels});
   }
 }
 
@@ -195,12 +208,33 @@ bool Recorder::end(const Ending& ending) {
       remember('r', episode, id.text(), pack(ending.end));
       firing.end = ending.end;
       count("alerts_resolved");
-      if (!firing.demand || firing.demand->policies.empty()) continue;
+      if (!episode.declared) continue;
       update(episode.incident.incident_key(),
-             [&id = id](crdt::Edit& edit) { end_firing_in_pages(edit, id); });
+             [&id = id](crdt::Edit& edit) { end_firing_in_pages(edit, id.text()); });
     }
   }
   return listed;
+}
+
+void Recorder::end_unlisted(Episode& episode) {
+  note_once(episode, "all", EventType::kAlertResolved, "All alerts of the group");
+  update(episode.incident.incident_key(),
+         [](crdt::Edit& edit) { end_firing_in_pages(edit, kUnlistedFirings); });
+}
+
+void Recorder::acknowledge(const FiringId& id) {
+  const Episode* episode = group_.open_episode();
+  if (episode == nullptr) return;
+  write(episode->incident, recording_.context.unique_id(), [&](Draft& draft) {
+    for (const Page& page : read_pages(draft.document())) {
+      const bool is_own =
+          page.has_alerts && std::ranges::all_of(page.firing_alerts, [&](const auto& alert) {
+            return FiringId::from_text(alert.first).value_or(FiringId{}).fingerprint ==
+                   id.fingerprint;
+          });
+      if (is_own && page.awaits_answer()) acknowledge_page(draft, page);
+    }
+  });
 }
 
 bool Recorder::finish() {
@@ -239,10 +273,12 @@ void Recorder::page(const Episode& episode, const PageRequest& request) {
   const RequestOrigin origin{crdt::request_id_of({"alert page", episode.incident.name(), cause}),
                              recording_.actor, now_};
   const auto policy = oncall::Roster(recording_.context).policy_for(request.policy);
+  const oncall::Maintenance& windows = maintenance();
   failed_ = !commit_writes(
       recording_.context, situation_of(recording_.context, episode.incident, recording_.settings),
-      origin,
-      [&](Draft& draft) { page_for_alert(draft, request, policy ? policy->total_steps() : 0); });
+      origin, [&](Draft& draft) {
+        page_for_alert(draft, request, policy ? policy->total_steps() : 0, windows);
+      });
 }
 
 void Recorder::update(const std::string& key, const std::function<void(crdt::Edit&)>& change) {
@@ -264,6 +300,17 @@ void Recorder::remember(char kind, const Episode& episode, const std::string& na
                         std::string value) {
   entries_.emplace_back(std::string{kind, '/'} + *episode.slots.begin() + '/' + name,
                         std::move(value));
+}
+
+// Only pages store labels, and only pages need them.
+Report Recorder::report_of(const Episode& episode, const FiringId& id) {
+  Report report{id, text_of(episode, id), episode.firings.at(id).demand.value_or(Demand())};
+  const auto document = recording_.context.copy_of(episode.incident.incident_key());
+  for (const Page& page : document ? read_pages(*document) : std::vector<Page>()) {
+    const crdt::Leaf* stored = document->winner(page_path(page.id, "alert", id.text()));
+    if (stored != nullptr) report.labels = decode_labels(stored->value);
+  }
+  return report;
 }
 
 std::string Recorder::text_of(const Episode& episode, const FiringId& id) {

@@ -27,6 +27,7 @@ struct Report {
   FiringId id;
   std::string text;
   Demand demand{};
+  Labels labels{};  // For maintenance windows.
 };
 
 struct Ending {
@@ -67,7 +68,13 @@ class Recorder {
   void note_once(Episode& episode, const std::string& name, EventType type, std::string text);
   // Notes the end of each listed firing that it implies. Returns whether ending.id is listed.
   bool end(const Ending& ending);
+  // Notes that the episode's unlisted firings have ended.
+  void end_unlisted(Episode& episode);
+  // Acknowledges the pages that are only about this firing.
+  void acknowledge(const FiringId& id);
 
+  // Returns the report of a listed firing. Its text is "" if its event is not on this peer.
+  [[nodiscard]] Report report_of(const Episode& episode, const FiringId& id);
   // These read the timeline. They return "" if the event is not on this peer.
   [[nodiscard]] std::string text_of(const Episode& episode, const FiringId& id);
   [[nodiscard]] std::string first_title_of(const Episode& episode);
@@ -86,6 +93,7 @@ class Recorder {
   void write(const ChannelId& id, const crdt::RequestId& request,
              const std::function<void(Draft&)>& change);
   void page(const Episode& episode, const PageRequest& request);
+  [[nodiscard]] const oncall::Maintenance& maintenance();
   void page_added_policies(Episode& episode, const Report& report);
   void update(const std::string& key, const std::function<void(crdt::Edit&)>& change);
   void count(std::string_view counter);
@@ -99,6 +107,7 @@ class Recorder {
   crdt::WallTime now_;  // In whole seconds, like the times of the changes that people make.
   std::vector<std::pair<std::string, std::string>> entries_;  // Paths and values to store.
   std::map<ChannelId, History> histories_;
+  std::optional<oncall::Maintenance> maintenance_;
   std::optional<ChannelId> opened_;
   std::optional<ChannelId> changed_;
   bool adds_episode_ = false;

@@ -17,39 +17,18 @@ namespace slack::alerts {
 namespace {
 
 constexpr std::size_t kRulesMax = 100;  // About as many as fit in a config value.
-constexpr std::size_t kPatternsMax = 50;
-constexpr std::size_t kPatternCharsMax = 200;
 constexpr std::size_t kRuleRolesMax = 10;
 constexpr std::int64_t kStormIncidentsMax = 1000;
 constexpr std::int64_t kStormMinutesMax = std::int64_t{24} * 60;
 
 // Positions in the list of severities, for the label values that are in common use.
 constexpr std::pair<std::string_view, std::size_t> kSeverityWords[] = {
-    {"critical", 0}, {"crit", 0},  {"emergency", 0}, {"fatal", 0},    {"disaster", 0},
-    {"page", 0},     {"p0", 0},    {"p1", 0},        {"sev0", 0},     {"error", 1},
-    {"high", 1},     {"major", 1}, {"p2", 1},        {"warning", 2},  {"warn", 2},
-    {"medium", 2},   {"minor", 2}, {"p3", 2},        {"moderate", 2}, {"info", 3},
-    {"low", 3},      {"none", 3},  {"notice", 3},    {"ticket", 3},   {"p4", 3},
-    {"p5", 3}};
-
-bool matches_rule(const Rule& rule, const Labels& labels) {
-  return std::ranges::all_of(rule.match, [&](const auto& condition) {
-    const std::string value = to_lower(label_value(labels, condition.first));
-    return std::ranges::any_of(condition.second, [&](const std::string& pattern) {
-      return value.empty() ? pattern.empty() : matches_pattern(pattern, value);
-    });
-  });
-}
-
-std::vector<std::string> read_patterns(const ValueReader& value) {
-  const auto read = [](const ValueReader& item) {
-    return item.json().is_boolean() ? item.json().dump() : to_lower(item.text(0, kPatternCharsMax));
-  };
-  if (!value.json().is_array()) return {read(value)};
-  std::vector<std::string> patterns;
-  for (const ValueReader& item : value.items(1, kPatternsMax)) patterns.push_back(read(item));
-  return patterns;
-}
+    {"critical", 0}, {"crit", 0},    {"emergency", 0},   {"fatal", 0},    {"disaster", 0},
+    {"page", 0},     {"p0", 0},      {"p1", 0},          {"sev0", 0},     {"error", 1},
+    {"high", 1},     {"major", 1},   {"p2", 1},          {"warning", 2},  {"warn", 2},
+    {"medium", 2},   {"minor", 2},   {"p3", 2},          {"moderate", 2}, {"info", 3},
+    {"low", 3},      {"none", 3},    {"notice", 3},      {"ticket", 3},   {"p4", 3},
+    {"p5", 3},       {"average", 2}, {"information", 3}, {"debug", 3}};
 
 void read_people(const ValueReader& item, Rule& rule) {
   constexpr std::string_view kPerson = R"(the id of a user or a user group, such as "U012AB3CD")";
@@ -79,14 +58,12 @@ Rule read_rule(const ValueReader& item) {
   item.expect_keys(
       {"ignore", "lead", "match", "page", "playbook", "private", "roles", "severity", "workspace"});
   Rule rule;
-  for (const std::string& label : item["match"].keys()) {
-    rule.match[std::string(trim(label))] = read_patterns(item["match"][label]);
-  }
+  rule.match = oncall::read_label_patterns(item["match"]);
   rule.ignore = item["ignore"].present() && item["ignore"].boolean();
   rule.is_private = item["private"].present() && item["private"].boolean();
   if (item["severity"].present()) rule.severity = to_lower(item["severity"].text(1, 16));
   if (const ValueReader playbook = item["playbook"]; playbook.present()) {
-    rule.playbook = to_lower(playbook.text(1, kPatternCharsMax));
+    rule.playbook = to_lower(playbook.text(1, 200));
     if (!is_setting_name(rule.playbook)) playbook.fail(kSettingNameRule);
   }
   if (item["workspace"].present()) {
@@ -108,24 +85,9 @@ Rule read_rule(const ValueReader& item) {
 
 }  // namespace
 
-bool matches_pattern(std::string_view pattern, std::string_view value) {
-  std::size_t star = pattern.find('*');
-  if (star == std::string_view::npos) return pattern == value;
-  if (!value.starts_with(pattern.substr(0, star))) return false;
-  value.remove_prefix(star);
-  pattern.remove_prefix(star + 1);
-  while ((star = pattern.find('*')) != std::string_view::npos) {
-    const std::size_t at = value.find(pattern.substr(0, star));
-    if (at == std::string_view::npos) return false;
-    value.remove_prefix(at + star);
-    pattern.remove_prefix(star + 1);
-  }
-  return value.ends_with(pattern);
-}
-
 std::optional<std::size_t> Rules::position_for(const Labels& labels) const {
-  const auto found =
-      std::ranges::find_if(rules, [&](const Rule& rule) { return matches_rule(rule, labels); });
+  const auto found = std::ranges::find_if(
+      rules, [&](const Rule& rule) { return matches_labels(rule.match, labels); });
   if (found == rules.end()) return std::nullopt;
   return static_cast<std::size_t>(found - rules.begin());
 }

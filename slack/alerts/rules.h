@@ -17,12 +17,8 @@ namespace slack::alerts {
 
 inline constexpr std::string_view kRulesKey = "incident/alerts";
 
-// Whether `value` matches `pattern`, in which "*" stands for any text.
-[[nodiscard]] bool matches_pattern(std::string_view pattern, std::string_view value);
-
 struct Rule {
-  // By label: patterns in lower case, one of which must match. "*" stands for any text.
-  std::map<std::string, std::vector<std::string>> match;
+  LabelPatterns match;
   bool ignore = false;
   std::string severity;  // A name or a label, in lower case. Empty leaves it to the alert.
   std::string playbook;

@@ -36,6 +36,7 @@ std::string_view summary_of(const Alert& alert) {
 
 // Grafana names all alerts about a failed query alike, and puts the rule's name in another label.
 std::string full_name_of(const Alert& alert) {
+  if (!alert.title.empty()) return alert.title;
   std::string name(label_value(alert.labels, "alertname"));
   const std::string_view rule = label_value(alert.labels, "rulename");
   if (rule.empty() || rule == name) return name;
@@ -98,6 +99,8 @@ std::string alert_name(const Alert& alert) {
 std::string alert_text(const Alert& alert, std::string_view token) {
   std::string text = alert_name(alert);
   const std::string_view description = label_value(alert.annotations, "description");
+  if (alert.title.size() > kAlertNameCharsMax)
+    append_part(text, "\n", inert_line(alert.title, kAnnotationCharsMax));
   append_part(text, "\n", inert_line(summary_of(alert), kAnnotationCharsMax));
   if (description != summary_of(alert)) {
     append_part(text, "\n", inert_line(description, kAnnotationCharsMax));
@@ -108,7 +111,7 @@ std::string alert_text(const Alert& alert, std::string_view token) {
   };
   add_labeled("error: ", label_value(alert.annotations, "error"));
   add_labeled("values: ", alert.values);
-  append_part(text, "\n", "since " + utc_text(alert.id.start) + " UTC");
+  append_part(text, "\n", "since " + utc_text(alert.since.value_or(alert.id.start)) + " UTC");
   std::string labels;
   for (const auto& [name, value] : alert.labels) {
     if (name != "alertname") append_part(labels, ", ", std::string(name).append("=").append(value));

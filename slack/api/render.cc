@@ -186,6 +186,7 @@ nlohmann::json Renderer::incident(const LoadedIncident& loaded, std::optional<cr
 
 nlohmann::json Renderer::page(const Page& page, bool open) {
   const char* state = page.exhausted ? "unanswered" : "escalating";
+  if (page.hold) state = "held";
   if (page.stopped || !open) state = "stopped";
   if (!page.acknowledgements.empty()) state = "acknowledged";
   const std::string& target = page.start.target;

@@ -26,6 +26,13 @@ std::optional<std::vector<std::string_view>> match_path(std::string_view pattern
   return parts;
 }
 
+std::optional<std::string> decode_path_part(std::string_view part) {
+  std::string field = "part=";
+  for (const char c : part) field += c == '+' ? "%2B" : c == '&' ? "%26" : std::string(1, c);
+  const auto form = Form::parse(field);
+  return form ? std::optional<std::string>(form->at("part")) : std::nullopt;
+}
+
 RouteResponse json_response(const nlohmann::json& body, int status) {
   return {status, "application/json", json_text(body)};
 }

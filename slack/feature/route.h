@@ -19,8 +19,12 @@ inline constexpr std::string_view kInstallPath = "/slack/install";
 inline constexpr std::string_view kOAuthCallbackPath = "/slack/oauth/callback";
 
 inline constexpr std::string_view kApiPrefix = "/api/v1/";
-// Peers report every request below this path that they refuse.
-inline constexpr std::string_view kAlertDeliveryPrefix = "/api/v1/alerts";
+inline constexpr std::string_view kPagerDutyEventsPath = "/v2/enqueue";
+
+// Whether the path is for senders of alerts. Peers report every such request that they refuse.
+[[nodiscard]] inline bool is_delivery_path(std::string_view target) {
+  return target.starts_with("/api/v1/alerts") || target.starts_with("/v2/");
+}
 
 // If the path matches, returns the parts that the pattern leaves open. They are not decoded.
 //
@@ -29,6 +33,9 @@ inline constexpr std::string_view kAlertDeliveryPrefix = "/api/v1/alerts";
 //   "/a/*"     does the same, and also takes "/a/"
 [[nodiscard]] std::optional<std::vector<std::string_view>> match_path(std::string_view pattern,
                                                                       std::string_view path);
+
+// Decodes a part that match_path() has returned. Returns nothing for an invalid escape.
+[[nodiscard]] std::optional<std::string> decode_path_part(std::string_view part);
 
 // The body limit of a route that takes no body, or only a few short fields.
 inline constexpr std::size_t kSmallBodyBytesMax = 8 << 10;

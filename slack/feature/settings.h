@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -47,12 +48,20 @@ struct PagingSettings {
   Provider email{};
   Provider twilio{};
   Provider webhook{};
+  Provider pagerduty{};
+  std::map<std::string, std::string> routing_keys{};  // Of PagerDuty's services, by name.
   MailTls email_tls = MailTls::kRequired;
   // For one person in 15 minutes.
   std::size_t texts_max = 5;
   std::size_t calls_max = 3;
 
   bool operator==(const PagingSettings&) const = default;
+};
+
+// The requests by which a peer shows an outside monitor that it works. Off without a URL.
+struct HeartbeatSettings {
+  std::string url{};
+  std::chrono::seconds every{60};
 };
 
 // Single sign-on to the console. It is off without an issuer.
@@ -81,6 +90,7 @@ struct AppSettings {
   std::vector<WebhookEndpoint> webhooks;
   PagingSettings paging{};
   OidcSettings oidc{};
+  HeartbeatSettings heartbeat{};
 
   [[nodiscard]] bool oauth() const { return !client_id.empty(); }
   [[nodiscard]] bool lists(const std::string& team, const std::string& enterprise) const {

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "crdt/base/result.h"
 #include "crdt/document/document.h"
 #include "slack/text/ascii.h"
 
@@ -27,6 +28,16 @@ inline constexpr std::string_view kSettingNameRule =
   const auto fits = [](char c) { return is_lower(c) || is_digit(c) || c == '-' || c == '_'; };
   return !name.empty() && name.size() <= kSettingNameCharsMax && is_lower(name.front()) &&
          std::ranges::all_of(name, fits);
+}
+
+// A SharedKey::validate for a family with such names, whose values `kParse` reads.
+template <auto kParse>
+[[nodiscard]] crdt::Result<void> validate_named(std::string_view name, std::string_view json) {
+  if (!is_setting_name(name)) return crdt::Error("$: " + std::string(kSettingNameRule));
+  if (json == "null") return {};
+  const auto parsed = kParse(json);
+  if (!parsed) return parsed.error();
+  return {};
 }
 
 }  // namespace slack

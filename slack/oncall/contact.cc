@@ -42,6 +42,7 @@ std::string read_contact_address(Channel channel, const ValueReader& value) {
       // Its URL is the operator's, so that users cannot make Muster call any.
       return value.json() == true ? "" : read_word(value, "true or a label, not a URL");
     case Channel::kSlack:
+    case Channel::kPagerDuty:
       break;
   }
   if (value.json() != true) value.fail("expected true");
@@ -65,14 +66,15 @@ Contact read_contact(const ValueReader& item) {
 }  // namespace
 
 std::string name_of(Channel channel) {
-  constexpr std::array kNames{"slack", "ntfy", "pushover", "email", "sms", "voice", "webhook"};
+  constexpr std::array kNames{"slack", "ntfy",  "pushover", "email",
+                              "sms",   "voice", "webhook",  "pagerduty"};
   return kNames.at(static_cast<std::size_t>(channel));
 }
 
 const PagingSettings::Provider* provider_of(const PagingSettings& settings, Channel channel) {
-  const std::array<const PagingSettings::Provider*, kChannels.size()> providers{
+  const std::array<const PagingSettings::Provider*, kChannels.size() + 1> providers{
       nullptr,          &settings.ntfy,   &settings.pushover, &settings.email,
-      &settings.twilio, &settings.twilio, &settings.webhook};
+      &settings.twilio, &settings.twilio, &settings.webhook,  &settings.pagerduty};
   return providers.at(static_cast<std::size_t>(channel));
 }
 

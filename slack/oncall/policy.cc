@@ -1,8 +1,10 @@
 #include "slack/oncall/policy.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "slack/json/json_reader.h"
+#include "slack/oncall/contact.h"
 #include "slack/oncall/values.h"
 
 namespace slack::oncall {
@@ -16,9 +18,12 @@ PolicyStep read_policy_step(const ValueReader& item) {
   item.expect_keys({"notify", "wait"});
   PolicyStep step;
   for (const ValueReader& target : item["notify"].items(1, kStepTargetsMax)) {
-    target.expect_keys({"person", "schedule"});
-    if (target["person"].present() == target["schedule"].present()) {
-      target.fail(R"(expected either "person" or "schedule")");
+    target.expect_keys({"pagerduty", "person", "schedule"});
+    if (std::ranges::count_if(target.keys(),
+                              [&](const std::string& key) { return target[key].present(); }) != 1) {
+      target.fail(R"(expected one of "person", "schedule" and "pagerduty")");
+    } else if (target["pagerduty"].present()) {
+      step.people.push_back(std::string(kPagerDutyPrefix) + read_name(target["pagerduty"]));
     } else if (target["person"].present()) {
       step.people.push_back(read_person(target["person"]));
     } else {

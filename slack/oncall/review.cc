@@ -7,6 +7,7 @@
 #include "crdt/base/hash64.h"
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
+#include "slack/oncall/maintenance.h"
 #include "slack/text/calendar.h"
 #include "slack/text/comma_list.h"
 #include "slack/text/typed_text.h"
@@ -46,8 +47,10 @@ class RosterReview {
     for (const std::string& name : roster_.names(kPolicyKeys)) review_policy(name);
     for (const std::string& user : paged_) review_person(user);
     for (const Channel channel : kChannels) review_channel(channel);
+    review_channel(Channel::kPagerDuty);
     review_links();
     review_zones();
+    review_maintenance();
     for (const auto& [code, count] : counts_) {
       if (count <= kFindingsPerKindMax) continue;
       findings_.push_back(
@@ -104,6 +107,8 @@ class RosterReview {
 
   void review_person(const std::string& user) {
     const std::vector<Contact> contacts = roster_.contacts(user);
+    if (user.starts_with(kPagerDutyPrefix))
+      return review_pagerduty_service(contacts.front().address);
     for (const Contact& contact : contacts) used_.insert(contact.channel);
     if (contacts.empty()) {
       add({"deactivated-person", user + " is deactivated, but a policy still notifies them",
@@ -114,6 +119,13 @@ class RosterReview {
            user + " has no contact besides Slack, and cannot be paged while Slack is down",
            "Add a contact on the console's On-call page, or with `muster apply`", false});
     }
+  }
+
+  void review_pagerduty_service(const std::string& name) {
+    if (peer_.settings.paging.routing_keys.contains(name)) return;
+    add({"missing-provider",
+         "A policy notifies the PagerDuty service " + name + ", but this peer has no key for it",
+         "Add the service to paging.pagerduty.services in the configuration of every peer"});
   }
 
   void review_channel(Channel channel) {
@@ -151,6 +163,17 @@ class RosterReview {
          "The links and buttons in pages lead to " + settings.console_url +
              ", which a phone probably cannot reach",
          "Set paging.public_url on every peer", false});
+  }
+
+  void review_maintenance() {
+    const Maintenance maintenance(peer_.document(std::string(kMaintenanceKey)));
+    for (const Window& window : maintenance.windows()) {
+      if (!window.is_active(peer_.now)) continue;
+      add({"in-maintenance",
+           "A maintenance window holds the pages of " + escape_control(scope_text(window)) +
+               " until " + timestamp_text(window.end),
+           "If the work is done, run `muster maintenance end " + window.id + '`', false});
+    }
   }
 
   void review_zones() {

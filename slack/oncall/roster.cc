@@ -164,6 +164,8 @@ Pageable Roster::person(const std::string& user) {
 }
 
 std::vector<Contact> Roster::contacts(const std::string& user) {
+  if (user.starts_with(kPagerDutyPrefix))
+    return {{Channel::kPagerDuty, user.substr(kPagerDutyPrefix.size())}};
   Pageable found = person(user);
   if (found.deactivated && *found.deactivated <= peer_.now) return {};
   if (std::ranges::count(found.contacts, Channel::kSlack, &Contact::channel) == 0) {

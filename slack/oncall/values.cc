@@ -13,6 +13,9 @@
 namespace slack::oncall {
 namespace {
 
+constexpr std::size_t kPatternsMax = 50;
+constexpr std::size_t kPatternCharsMax = 200;
+
 struct DelayUnit {
   std::string_view name;  // Any start of it, or of its plural, is accepted.
   std::int64_t seconds;
@@ -57,13 +60,14 @@ crdt::WallTime read_instant(const ValueReader& value) {
   return {};
 }
 
-std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds min) {
+std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds min,
+                                std::chrono::seconds max) {
   std::string text = to_lower(value.text(1, 40));
   std::erase(text, ' ');
   const auto delay = parse_delay(text);
-  if (delay && *delay >= min && *delay <= std::chrono::days(1)) return *delay;
-  value.fail("expected a duration from " + delay_text(min) +
-             R"( to 24h, such as "10m" or "1h30m")");
+  if (delay && *delay >= min && *delay <= max) return *delay;
+  value.fail("expected a duration from " + delay_text(min) + " to " + delay_text(max) +
+             R"(, such as "10m" or "1h30m")");
   return min;
 }
 
@@ -75,6 +79,21 @@ std::string delay_text(std::chrono::seconds delay) {
     left %= unit.seconds;
   }
   return text.empty() ? "0s" : text;
+}
+
+LabelPatterns read_label_patterns(const ValueReader& value) {
+  LabelPatterns all;
+  for (const std::string& label : value.keys()) {
+    const ValueReader given = value[label];
+    std::vector<std::string> patterns;
+    for (const ValueReader& item :
+         given.json().is_array() ? given.items(1, kPatternsMax) : std::vector{given}) {
+      patterns.push_back(item.json().is_boolean() ? item.json().dump()
+                                                  : to_lower(item.text(0, kPatternCharsMax)));
+    }
+    all[std::string(trim(label))] = std::move(patterns);
+  }
+  return all;
 }
 
 }  // namespace slack::oncall

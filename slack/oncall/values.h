@@ -6,6 +6,7 @@
 
 #include "crdt/base/instant.h"
 #include "slack/json/value_reader.h"
+#include "slack/text/labels.h"
 
 namespace slack::oncall {
 
@@ -17,9 +18,13 @@ inline constexpr crdt::WallTime kLatestTime{std::chrono::seconds(4'102'444'800)}
 [[nodiscard]] std::string read_name(const ValueReader& value);
 // Reads an RFC 3339 time.
 [[nodiscard]] crdt::WallTime read_instant(const ValueReader& value);
-// Reads a text such as "90s" or "1h30m", of at most a day.
-[[nodiscard]] std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds min);
+// Reads a text such as "90s" or "1h30m".
+[[nodiscard]] std::chrono::seconds read_delay(const ValueReader& value, std::chrono::seconds min,
+                                              std::chrono::seconds max = std::chrono::days(1));
 // The inverse of read_delay().
 [[nodiscard]] std::string delay_text(std::chrono::seconds delay);
+
+// Reads an object with a pattern, or a list of them, for each label.
+[[nodiscard]] LabelPatterns read_label_patterns(const ValueReader& value);
 
 }  // namespace slack::oncall

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "slack/oncall/contact.h"
+#include "slack/oncall/values.h"
 #include "slack/paging/scope.h"
 #include "slack/text/ascii.h"
 #include "slack/text/typed_text.h"
@@ -40,7 +41,10 @@ constexpr std::array kPagingSettingPaths{"paging.public_url",
                                          "paging.webhook.url",
                                          "paging.webhook.allow_http",
                                          "paging.webhook.secret_file",
-                                         "paging.webhook.secret_env"};
+                                         "paging.webhook.secret_env",
+                                         "paging.pagerduty.url",
+                                         "paging.pagerduty.allow_http",
+                                         "paging.pagerduty.services"};
 
 // Indexed by MailTls.
 constexpr std::array<std::string_view, 3> kMailTlsNames{"required", "optional", "off"};
@@ -134,6 +138,29 @@ void load_twilio(ValueReader section, ConfigServices& services, PagingSettings& 
   section.refuse_unknown();
 }
 
+void load_pagerduty(ValueReader section, ConfigServices& services, PagingSettings& settings) {
+  settings.pagerduty.url =
+      load_provider_url(section, services, "https://events.pagerduty.com/v2/enqueue");
+  std::vector<ValueReader> list = section.list("services");
+  section.record("services", "");
+  if (section.present() && list.empty()) section.fail("services", "expected at least one service");
+  for (ValueReader& service : list) {
+    if (!service.has("name")) service.fail("name", "is missing");
+    const std::string name = read_name(service["name"]);
+    service.record("name", name);
+    if (!settings.routing_keys.emplace(name, "").second)
+      service.fail("name", "another service has this name");
+    services.secret(service, "routing_key", true,
+                    [&settings, name](const std::string& text) -> crdt::Result<void> {
+                      if (!is_printable_word(text)) return crdt::Error("expected one word");
+                      settings.routing_keys[name] = text;
+                      return {};
+                    });
+    service.refuse_unknown();
+  }
+  section.refuse_unknown();
+}
+
 void load_paging(ValueReader& root, ConfigServices& services, AppSettings& app) {
   ValueReader section = root.object("paging");
   PagingSettings& settings = app.paging;
@@ -149,6 +176,7 @@ void load_paging(ValueReader& root, ConfigServices& services, AppSettings& app) 
                      settings.pushover);
   load_email(section.object("email"), services, settings);
   load_twilio(section.object("twilio"), services, settings);
+  load_pagerduty(section.object("pagerduty"), services, settings);
   ValueReader webhook = section.object("webhook");
   settings.webhook.url = load_provider_url(webhook, services);
   load_provider_secret(webhook, services, "secret", false, settings.webhook);
@@ -179,6 +207,10 @@ nlohmann::json copy_paging(const AppSettings& app) {
        {"max_texts", settings.texts_max},
        {"max_calls", settings.calls_max}});
   add("webhook", settings.webhook, "secret_file");
+  add("pagerduty", settings.pagerduty, "");
+  for (const auto& [name, key] : settings.routing_keys) {
+    out["pagerduty"]["services"].push_back({{"name", name}, {"routing_key_file", key}});
+  }
   return out;
 }
 

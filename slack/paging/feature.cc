@@ -4,9 +4,11 @@
 #include <utility>
 
 #include "crdt/base/deadline.h"
+#include "slack/oncall/maintenance.h"
 #include "slack/paging/front/answers.h"
 #include "slack/paging/front/calendar_feed.h"
 #include "slack/paging/front/contact_api.h"
+#include "slack/paging/front/maintenance_api.h"
 #include "slack/paging/front/schedule_api.h"
 #include "slack/paging/front/sign_in_links.h"
 #include "slack/paging/hooks.h"
@@ -41,6 +43,12 @@ constexpr OnCallRoute kOnCallRoutes[] = {
     {{"DELETE", "/api/v1/schedules/{}/overrides/{}", Access::kResponder, "End an override"},
      delete_override},
     {{"GET", "/api/v1/policies", Access::kViewer, "List the escalation policies"}, get_policies},
+    {{"GET", "/api/v1/maintenance", Access::kViewer, "List the maintenance windows"},
+     get_maintenance},
+    {{"POST", "/api/v1/maintenance", Access::kResponder, "Add a maintenance window"},
+     post_maintenance},
+    {{"DELETE", "/api/v1/maintenance/{}", Access::kResponder, "End a maintenance window"},
+     delete_maintenance},
     {{"GET", kOnCallWarningsPath, Access::kViewer, "What could keep a page from arriving"},
      get_warnings},
     {{"GET", "/api/v1/people/{}/contacts", Access::kResponder, "Read contacts"}, get_contacts},
@@ -94,16 +102,16 @@ struct PagingParts {
 class PagingFeature final : public Feature {
  public:
   [[nodiscard]] Manifest manifest() const override {
-    Manifest manifest{
-        .name = "paging",
-        .action_prefixes = {kAcknowledgeAction},
-        .routes = routes_without_sign_in(),
-        .key_prefixes = {kChannelKeyPrefix, kPeopleConfigPrefix, kScheduleConfigPrefix,
-                         kScheduleDocuments, kPersonDocuments, kPagingReceiptPrefix},
-        .initial_rows = 10'000,  // As for boards.
-        .bot_scopes = {"chat:write"},
-        .counters = {kPageMessagesSent, kPageAttemptsFailed},
-        .hooks = paging_hooks()};
+    Manifest manifest{.name = "paging",
+                      .action_prefixes = {kAcknowledgeAction},
+                      .routes = routes_without_sign_in(),
+                      .key_prefixes = {kChannelKeyPrefix, kPeopleConfigPrefix,
+                                       kScheduleConfigPrefix, kScheduleDocuments, kPersonDocuments,
+                                       kPagingReceiptPrefix, kMaintenanceKey},
+                      .initial_rows = 10'000,  // As for boards.
+                      .bot_scopes = {"chat:write"},
+                      .counters = {kPageMessagesSent, kPageAttemptsFailed},
+                      .hooks = paging_hooks()};
     for (const OnCallRoute& one : kOnCallRoutes) manifest.routes.push_back(one.route);
     return manifest;
   }
@@ -144,6 +152,8 @@ class PagingFeature final : public Feature {
   bool changed(FeatureContext&, std::string_view key, std::uint64_t row) override {
     if (key.starts_with(kChannelKeyPrefix)) {
       if (const auto id = ChannelId::from_key(key)) parts_->escalator.changed(*id, row);
+    } else if (key == kMaintenanceKey) {
+      parts_->escalator.maintenance_changed();
     } else if (key.starts_with(kPagingReceiptPrefix)) {
       parts_->dispatcher.outboxes().receipt_stored(key);
     } else {

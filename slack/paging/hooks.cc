@@ -22,12 +22,6 @@ crdt::Result<void> validate_pageable(std::string_view name, std::string_view jso
   return json == "null" ? crdt::Result<void>() : error_of(parse_pageable(json));
 }
 
-template <auto kParse>
-crdt::Result<void> validate_named(std::string_view name, std::string_view json) {
-  if (!is_setting_name(name)) return crdt::Error("$: " + std::string(kSettingNameRule));
-  return json == "null" ? crdt::Result<void>() : error_of(kParse(json));
-}
-
 // Only a running peer knows the zones.
 crdt::Result<void> admit_schedules(const ApplyPreview& preview) {
   for (const auto& [key, text] : preview.values) {
@@ -81,7 +75,7 @@ Hooks paging_hooks() {
           .config_sections = {config_section()},
           .health_checks = {{kOnCallWarningsPath, check_on_call}},
           // One more channel's worth is for test pages, sign-in links and Pushover's receipts.
-          .requests_max = kChannels.size() * work::kRequestsInFlightMax};
+          .requests_max = (kChannels.size() + 1) * work::kRequestsInFlightMax};
 }
 
 }  // namespace slack::paging

@@ -22,7 +22,7 @@ namespace slack {
 // Parses "9:05", "14:05" or "14:05:09".
 [[nodiscard]] std::optional<std::chrono::seconds> parse_clock(std::string_view text);
 // Parses an RFC 3339 time, or a date, which means its start in UTC. Seconds are optional, and their
-// fraction is dropped.
+// fraction is dropped. An offset may lack its colon.
 [[nodiscard]] std::optional<crdt::WallTime> parse_rfc3339(std::string_view text);
 
 }  // namespace slack

@@ -26,8 +26,9 @@ struct AdminsOptions {
   AdminOptions admin;
   WaitOptions wait;
   std::string name;
-  std::string role = "reader";
+  std::string role;
   std::string file;
+  bool routing_key = false;
   bool json = false;
 };
 
@@ -54,8 +55,15 @@ int unheard(const AdminsOptions& options, const crdt::Error& error) {
 // A token that is lost is revoked; so it is written before it is granted, and stays unless it was
 // refused.
 int grant(const AdminsOptions& options) {
+  const std::string role = !options.role.empty() ? options.role
+                           : options.routing_key ? "alerts"
+                                                 : "reader";
+  if (options.routing_key && role != "alerts") {
+    return failed(crdt::Error("--routing-key needs --role alerts"), kUnusable);
+  }
   crdt::Rng rng(seed_from_system());
-  const std::string token = draw_token(rng, options.name);
+  const std::string token =
+      options.routing_key ? draw_routing_key(rng) : draw_token(rng, options.name);
   NewFile file;
   if (!options.file.empty()) {
     auto written = file.open(options.file);
@@ -64,7 +72,7 @@ int grant(const AdminsOptions& options) {
     if (!written) return failed(written.error(), kUnusable);
   }
   const json body{{"name", options.name},
-                  {"role", options.role},
+                  {"role", role},
                   {"hash", crdt::to_hex(gossip::view_of(hash_token(token)))}};
   int code = kFailed;
   const auto sent = send(options, "/admins/grant", body, code);
@@ -80,7 +88,7 @@ int grant(const AdminsOptions& options) {
     std::cout << answer->dump() << "\n";
   } else {
     std::cout << (options.file.empty() ? token : options.file) << "\n";
-    std::cerr << options.name << " has the role " << options.role
+    std::cerr << options.name << " has the role " << role
               << " on every peer that has received this grant. The token is not shown again.\n";
     print_wait(answer->at("wait"), options.wait, std::cerr);
   }
@@ -166,6 +174,8 @@ void add_admins(CLI::App& app, Action& action) {
       ->add_option("--role", granting->role,
                    "One of reader (the default), responder, alerts or operator")
       ->check(CLI::IsMember({"reader", "responder", "alerts", "operator"}));
+  command->add_flag("--routing-key", granting->routing_key,
+                    "Create a key of 32 characters, for a sender of PagerDuty events");
   command->add_option_function<std::string>(
       "--to", [granting](const std::string& file) { granting->file = file == "-" ? "" : file; },
       "The file to create for the token, or - for standard output (default)");

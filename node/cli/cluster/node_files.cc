@@ -29,7 +29,7 @@ void extract_secrets(const std::string& prefix, nlohmann::json& settings,
   constexpr std::string_view kSuffix = "_file";
   for (const auto& item : settings.items()) {
     std::string name = prefix + item.key();
-    if (item.value().is_object()) extract_secrets(name + '-', item.value(), secrets);
+    if (item.value().is_structured()) extract_secrets(name + '-', item.value(), secrets);
     if (!item.value().is_string() || !name.ends_with(kSuffix)) continue;
     name.resize(name.size() - kSuffix.size());
     std::ranges::replace(name, '_', '-');

@@ -7,6 +7,8 @@
 #include <vector>
 
 #include "node/cli/common/admin_client.h"
+#include "node/cli/common/peer_action.h"
+#include "node/cli/common/status_table.h"
 #include "node/findings/fields.h"
 #include "node/os/clock.h"
 #include "node/os/named_file.h"
@@ -57,7 +59,7 @@ crdt::Result<nlohmann::json> delivery_to_test(const AlertTestOptions& options) {
   return read_edited_file(options.file);
 }
 
-void print_alert_plan(const nlohmann::json& alert) {
+void print_alert_plan(const nlohmann::json& alert, bool shows_labels) {
   const auto line = [](const std::string& label, const std::string& value) {
     if (!value.empty()) std::cout << "  " << label << ": " << value << "\n";
   };
@@ -68,6 +70,14 @@ void print_alert_plan(const nlohmann::json& alert) {
   const std::string severity = fields::text_at(alert, "severity");
   line("severity", severity.empty() ? "none" : severity);
   line("channel", slack::true_at(alert, "private") ? "private" : "public");
+  std::string labels;
+  for (const auto& label : slack::child(alert, "labels").items()) {
+    labels.append(labels.empty() ? "" : ", ")
+        .append(slack::escape_control(label.key()))
+        .append("=");
+    labels += fields::text_at(slack::child(alert, "labels"), label.key());
+  }
+  if (shows_labels) line("labels", labels);
   for (const char* key : {"workspace", "lead", "playbook", "page"}) {
     line(key, fields::text_at(alert, key));
   }
@@ -105,8 +115,33 @@ int run_alert_test(const AlertTestOptions& options) {
     std::cout << slack::json_text(*plan) << "\n";
     return kDone;
   }
-  for (const nlohmann::json& alert : slack::child(*plan, "alerts")) print_alert_plan(alert);
+  for (const nlohmann::json& alert : slack::child(*plan, "alerts"))
+    print_alert_plan(alert, !options.file.empty());
   std::cout << "Dry run: this delivery " << predicted_result(*plan) << ".\n";
+  return kDone;
+}
+
+struct HeartbeatListOptions {
+  AdminOptions admin;
+  bool json = false;
+};
+
+int print_heartbeats(const HeartbeatListOptions& options, AdminClient& client) {
+  const auto answer = client.ask("GET", "/api/v1/heartbeats");
+  if (!answer) return failed(answer.error(), client.failure());
+  if (options.json) {
+    std::cout << slack::json_text(*answer) << "\n";
+    return kDone;
+  }
+  std::vector<std::vector<std::string>> rows{
+      {"name", "state", "every", "grace", "last beat", "due"}};
+  for (const nlohmann::json& one : slack::child(*answer, "heartbeats")) {
+    std::vector<std::string>& row = rows.emplace_back();
+    for (const char* key : {"name", "state", "every", "grace", "last_at", "due_at"})
+      row.push_back(fields::text_at(one, key));
+  }
+  std::cout << (rows.size() > 1 ? draw_rows(rows)
+                                : "There are no heartbeats. Declare one with `muster apply`.\n");
   return kDone;
 }
 
@@ -114,8 +149,7 @@ int run_alert_test(const AlertTestOptions& options) {
 
 void add_alerts(CLI::App& app, Action& action) {
   const auto options = std::make_shared<AlertTestOptions>();
-  CLI::App* alerts =
-      app.add_subcommand("alerts", "Try the alert rules without opening an incident");
+  CLI::App* alerts = app.add_subcommand("alerts", "Try the alert rules, or list the heartbeats");
   alerts->require_subcommand(1);
   const std::string example =
       "Examples:\n  muster alerts test alertname=DiskFull severity=critical team=db\n"
@@ -126,7 +160,9 @@ void add_alerts(CLI::App& app, Action& action) {
   CLI::Option* labels = test->add_option("labels", options->labels, "The labels, as NAME=VALUE");
   test->add_option("--file", options->file, "A webhook's body, or - for standard input")
       ->excludes(labels);
-  test->add_option("--source", options->source, "alertmanager (the default) or grafana");
+  test->add_option(
+      "--source", options->source,
+      "The body's source, such as grafana, pagerduty or generic (default: alertmanager)");
   test->add_option("--sender", options->token,
                    "The name of the sender's token, to find the incidents that it has opened");
   add_admin_options(*test, options->admin);
@@ -136,6 +172,12 @@ void add_alerts(CLI::App& app, Action& action) {
     require_peer(options->admin);
     action = [options] { return run_alert_test(*options); };
   });
+  const auto listing = std::make_shared<HeartbeatListOptions>();
+  CLI::App* heartbeats =
+      alerts->add_subcommand("heartbeats", "List the heartbeats, and when each last arrived");
+  add_peer_action(*heartbeats, listing, action, print_heartbeats);
+  heartbeats->add_flag("--json", listing->json, "Print the result as JSON");
+  heartbeats->footer("Example:\n  muster alerts heartbeats");
 }
 
 }  // namespace node::cli

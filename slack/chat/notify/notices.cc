@@ -88,6 +88,7 @@ std::string_view channel_emoji(const Event& event) {
     case kPageStepSkipped:
     case kPageAcknowledged:
     case kPageUnanswered:
+    case kPageHeld:
       return "📟";
     default:
       return "";

@@ -20,7 +20,7 @@ constexpr std::ptrdiff_t kEscalatingPagesMax = 40;  // For pages that people sta
 void remove_old_pages(Draft& draft, const std::vector<Page>& pages) {
   std::size_t ended = 0;
   for (auto page = pages.rbegin(); page != pages.rend(); ++page) {
-    if (page->escalating() || ++ended <= kEndedPagesKept) continue;
+    if (page->escalating() || page->held() || ++ended <= kEndedPagesKept) continue;
     crdt::for_each_below(draft.document(), crdt::child_path(kPagesPath, page->id),
                          [&](const std::string& path, auto, auto) { draft.edit().remove(path); });
   }
@@ -103,9 +103,12 @@ void acknowledge_pages(Draft& draft) {
   if (pages.empty()) return draft.tell("Nobody has been paged for this incident.");
   if (!is_open_in(draft)) return draft.tell("The incident is closed, so nobody is being paged.");
   for (const Page& page : pages) {
-    if (page.waiting()) acknowledge_page(draft, page);
+    if (page.awaits_answer()) acknowledge_page(draft, page);
   }
-  if (std::ranges::any_of(pages, &Page::waiting)) return;
+  if (std::ranges::any_of(pages, &Page::awaits_answer)) return;
+  if (std::ranges::any_of(pages, &Page::held)) {
+    return draft.tell("Nobody is being paged, because a maintenance window holds the page.");
+  }
   const std::vector<Acknowledgement>& earlier = pages.back().acknowledgements;
   if (earlier.empty()) return draft.tell("Nobody is being paged any more.");
   const std::string& by = earlier.front().by;

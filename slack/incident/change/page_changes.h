@@ -18,7 +18,7 @@ void run_page_command(Draft& draft, const StartPage& command);
 
 // Does nothing if the actor has already acknowledged it.
 void acknowledge_page(Draft& draft, const Page& page);
-// Acknowledges every page that is waiting.
+// Acknowledges every page that awaits an answer.
 void acknowledge_pages(Draft& draft);
 
 }  // namespace slack::incident

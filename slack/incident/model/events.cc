@@ -20,7 +20,7 @@ struct EventInfo {
 };
 
 // Indexed by EventType.
-constexpr std::array<EventInfo, 51> kEventInfo{{
+constexpr std::array<EventInfo, 52> kEventInfo{{
     {"task.added"},
     {"task.edited", FieldKind::kText},
     {"task.status_changed", FieldKind::kStatus},
@@ -72,8 +72,9 @@ constexpr std::array<EventInfo, 51> kEventInfo{{
     {"page.failed"},
     {"page.acknowledged"},
     {"page.unanswered"},
+    {"page.held"},
 }};
-static_assert(kEventInfo.size() == static_cast<std::size_t>(EventType::kPageUnanswered) + 1);
+static_assert(kEventInfo.size() == static_cast<std::size_t>(EventType::kPageHeld) + 1);
 
 auto texts_of(auto& event) {
   return std::array{&event.task,   &event.label, &event.subject,

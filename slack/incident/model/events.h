@@ -68,6 +68,7 @@ enum class EventType {
   kPageFailed,
   kPageAcknowledged,
   kPageUnanswered,
+  kPageHeld,
 };
 
 // Whether the event sets a key time or the mark.

@@ -28,8 +28,15 @@ class PageReader {
       }
     } else if (part == "ack") {
       page_.acknowledgements.push_back({unpack<crdt::WallTime>(leaf.value), name});
-    } else if (part == "alert" || part == "over") {
-      (part == "alert" ? alerts_ : ended_).insert(name);
+    } else if (part == "alert") {
+      const Labels labels = decode_labels(leaf.value);
+      const auto [kept, added] = page_.firing_alerts.try_emplace(name, labels);
+      if (!added) kept->second = common_labels(kept->second, labels);
+    } else if (part == "over") {
+      ended_.insert(name);
+    } else if (part == "held") {
+      auto hold = unpack<PageHold>(leaf.value);
+      if (!page_.hold || page_.hold->at < hold.at) page_.hold = std::move(hold);
     }
     page_.exhausted |= part == "exhausted";
     page_.stopped |= part == "stopped";
@@ -40,8 +47,9 @@ class PageReader {
     for (auto& [number, step] : steps_) {
       if (number == page_.steps.size()) page_.steps.push_back(std::move(step));
     }
-    page_.has_alerts = !alerts_.empty();
-    page_.stopped |= page_.has_alerts && std::ranges::includes(ended_, alerts_);
+    page_.has_alerts = !page_.firing_alerts.empty();
+    for (const std::string& name : ended_) page_.alerts_over += page_.firing_alerts.erase(name);
+    page_.stopped |= page_.has_alerts && page_.firing_alerts.empty();
     return std::move(page_);
   }
 
@@ -57,7 +65,6 @@ class PageReader {
 
   Page page_;
   std::map<std::size_t, PageStep> steps_;
-  std::set<std::string> alerts_;
   std::set<std::string> ended_;
 };
 

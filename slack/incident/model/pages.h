@@ -7,8 +7,9 @@
 //   sent/<route>    a PageOutcome: the latest message that a provider has accepted
 //   failed/<route>  a PageOutcome: the latest failure
 //   ack/<actor>     the time of an acknowledgement
-//   alert/<firing>  present for each alert that the page is about
-//   over/<firing>   present once that alert has ended
+//   alert/<firing>  the labels of each alert that the page is about
+//   over/<firing>   present once that alert has ended, or has moved to another page
+//   held            a PageHold, after which the page sends nothing more
 //   exhausted       present after the last step
 //   stopped         present once the incident has been closed
 //
@@ -18,6 +19,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -25,6 +27,7 @@
 
 #include "crdt/base/instant.h"
 #include "crdt/document/document.h"
+#include "slack/text/labels.h"
 
 namespace slack::incident {
 
@@ -67,6 +70,15 @@ struct PageOutcome {
   }
 };
 
+// A maintenance window has covered all of the page's alerts.
+struct PageHold {
+  crdt::WallTime at;
+  crdt::WallTime until;
+  std::string window;
+
+  static auto fields(auto& self) { return std::tie(self.at, self.until, self.window); }
+};
+
 struct Acknowledgement {
   crdt::WallTime at;
   std::string by;
@@ -81,14 +93,21 @@ struct Page {
   std::map<std::string, PageOutcome> sent;  // By route.
   std::map<std::string, PageOutcome> failed;
   std::vector<Acknowledgement> acknowledgements;  // The earliest first.
+  std::map<std::string, Labels> firing_alerts{};  // Those that are not over, by firing.
+  std::size_t alerts_over = 0;
+  std::optional<PageHold> hold{};
   bool has_alerts = false;
   bool exhausted = false;
   bool stopped = false;  // The incident was closed, or all of the page's alerts have ended.
 
-  // Whether messages are still sent.
+  // Whether it has neither been acknowledged nor stopped.
   [[nodiscard]] bool waiting() const { return acknowledgements.empty() && !stopped; }
   // Whether further steps follow.
-  [[nodiscard]] bool escalating() const { return waiting() && !exhausted; }
+  [[nodiscard]] bool escalating() const { return waiting() && !exhausted && !hold; }
+  // Whether maintenance holds it.
+  [[nodiscard]] bool held() const { return waiting() && hold; }
+  // A page that has been held from its start has asked nobody.
+  [[nodiscard]] bool awaits_answer() const { return waiting() && !(hold && steps.empty()); }
   // Everyone whom its steps have named.
   [[nodiscard]] std::vector<std::string> people() const;
 };

@@ -178,6 +178,9 @@ class DeedWriter {
         return "paged " + whom + ": " + in_quotes(event.after, narrator_.note_chars_max);
       case kPageStepSkipped:
         return "skipped a step of the page for " + whom + ", because " + excerpt(event.after, 300);
+      case kPageHeld:
+        return "held the page for " + whom + " during maintenance, until " +
+               time_phrase(event.after);
       case kPageSent:
         return "sent " + whom + " a page by " + excerpt(event.after);
       case kPageFailed:

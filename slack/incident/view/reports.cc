@@ -160,7 +160,7 @@ void write_overview(MessageBuilder& out, Draft& draft, std::string_view command_
                              : counts_headline(counts, incident.resolved()));
   write_task_page(out, select_tasks(draft, all, {}), {}, settings);
   std::vector<Offer> offers{offer_command("Add a task", "add")};
-  if (incident.open() && std::ranges::any_of(read_pages(draft.document()), &Page::waiting)) {
+  if (incident.open() && std::ranges::any_of(read_pages(draft.document()), &Page::awaits_answer)) {
     offers.insert(offers.begin(), offer_command("Acknowledge the page", "ack"));
   }
   if (incident.declared) offers.push_back(offer_command("Update the incident", "update"));

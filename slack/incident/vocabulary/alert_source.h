@@ -7,9 +7,12 @@ namespace slack::incident {
 
 inline constexpr std::string_view kAlertmanagerActor = "@alertmanager";
 inline constexpr std::string_view kGrafanaActor = "@grafana";
+// Any other source's name follows this. The actor of a token has no slash.
+inline constexpr std::string_view kAlertActorPrefix = "@alerts/";
 
 [[nodiscard]] inline bool is_alert_source(std::string_view actor) {
-  return actor == kAlertmanagerActor || actor == kGrafanaActor;
+  return actor == kAlertmanagerActor || actor == kGrafanaActor ||
+         actor.starts_with(kAlertActorPrefix);
 }
 
 }  // namespace slack::incident

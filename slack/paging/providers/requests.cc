@@ -95,6 +95,31 @@ HttpCall page_webhook_call(const PagingSettings& settings, const Notification& n
   return call;
 }
 
+HttpCall pagerduty_call(const PagingSettings& settings, const Contact& contact,
+                        const std::string& page, nlohmann::json event) {
+  event["routing_key"] = settings.routing_keys.at(contact.address);
+  event["dedup_key"] = "muster-" + page;
+  return {.url = settings.pagerduty.url, .body = json_text(event)};
+}
+
+// A lower severity could let PagerDuty notify without urgency, but the policy asks to wake someone.
+HttpCall pagerduty_trigger(const PagingSettings& settings, const Notification& notification) {
+  const Notification::Subject& subject = notification.subjects.at(0);
+  const nlohmann::json links{{{"href", notification.link()}, {"text", "Acknowledge in Muster"}},
+                             {{"href", notification.incident_url}, {"text", "Open the incident"}}};
+  return pagerduty_call(
+      settings, notification.contact, subject.page,
+      {{"event_action", "trigger"},
+       {"client", "Muster"},
+       {"client_url", notification.incident_url},
+       {"links", links},
+       {"payload",
+        {{"summary", cut_to_bytes(notification.title, kPushTextBytesMax)},
+         {"source", "Muster"},
+         {"severity", "critical"},
+         {"custom_details", {{"incident", subject.incident}, {"text", notification.text}}}}}});
+}
+
 HttpCall with_provider_timeout(HttpCall call) {
   call.timeout = kProviderTimeout;
   return call;
@@ -130,6 +155,8 @@ HttpCall notification_call(const PagingSettings& settings, const Notification& n
     case Channel::kSms:
     case Channel::kVoice:
       return with_provider_timeout(twilio_call(settings, notification));
+    case Channel::kPagerDuty:
+      return with_provider_timeout(pagerduty_trigger(settings, notification));
     default:
       return with_provider_timeout(page_webhook_call(settings, notification, now));
   }
@@ -140,7 +167,8 @@ SendResult read_send_result(const Notification& notification, const HttpResult& 
   const Channel channel = notification.contact.channel;
   const nlohmann::json body = parse_json(result.body).value_or(nullptr);
   if (result.status / 100 != 2) return read_refusal(channel, result.status, body);
-  if (channel == Channel::kNtfy) return {.external_id = notification.id};
+  if (channel == Channel::kNtfy || channel == Channel::kPagerDuty)
+    return {.external_id = notification.id};
   if (channel == Channel::kSms) return {.external_id = notification.code};
   const std::string receipt = channel == Channel::kPushover ? string_at(body, "receipt") : "";
   return {.external_id = is_name(receipt) ? receipt : ""};
@@ -153,6 +181,10 @@ std::optional<HttpCall> withdrawal_call(const PagingSettings& settings, const Co
     const std::string url = settings.ntfy.url + '/' + contact.address + '/' + external_id;
     return with_provider_timeout(
         with_ntfy_token(settings, {.url = url + "/clear", .method = "PUT"}));
+  }
+  if (contact.channel == Channel::kPagerDuty && settings.routing_keys.contains(contact.address)) {
+    return with_provider_timeout(
+        pagerduty_call(settings, contact, page, {{"event_action", "resolve"}}));
   }
   if (contact.channel != Channel::kPushover || settings.pushover.url.empty()) return std::nullopt;
   return with_provider_timeout(

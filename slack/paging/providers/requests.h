@@ -25,7 +25,7 @@ struct SendResult {
 [[nodiscard]] SendResult read_send_result(const Notification& notification,
                                           const HttpResult& result);
 
-// Returns the request that takes a push off the phone, if the channel has one.
+// Returns the request that takes a push off the phone or resolves an event, if the channel has one.
 [[nodiscard]] std::optional<HttpCall> withdrawal_call(const PagingSettings& settings,
                                                       const Contact& contact,
                                                       const std::string& page,

@@ -17,16 +17,21 @@ constexpr std::size_t kBundledPagesMax = 20;  // Their token must fit into a Sla
 constexpr std::chrono::seconds kFailureGrace{30};
 constexpr std::chrono::seconds kSlackFailureGrace{5};  // Slack's outages are rarely brief.
 
+constexpr int kPagerDutyResolveAttempts = 10;
+
 class Withdrawal final : public work::Message {
  public:
-  Withdrawal(FeatureContext& context, HttpCall call) : context_(context), call_(std::move(call)) {}
+  Withdrawal(FeatureContext& context, HttpCall call, int attempts)
+      : context_(context), call_(std::move(call)), attempts_left_(attempts) {}
 
-  // A provider that answers with an error, such as an ntfy server without this call, is not asked
-  // again. The push merely stays on the phone.
+  // A provider that refuses the call, such as an ntfy server without it, is not asked again. The
+  // push merely stays on the phone.
   work::Attempt send(crdt::Instant, OnAnswer on_answer) override {
-    if (std::exchange(tried_, true)) return {work::Attempt::Kind::kWithhold};
-    context_.request(call_, [on_answer = std::move(on_answer)](const HttpResult& result) {
-      on_answer(result.status == 0 ? work::answer_of(result) : work::Answer());
+    if (attempts_left_-- <= 0) return {work::Attempt::Kind::kWithhold};
+    context_.request(call_, [retries = attempts_left_ > 0,
+                             on_answer = std::move(on_answer)](const HttpResult& result) {
+      const bool busy = result.status == 429 || result.status >= 500;
+      on_answer(result.status == 0 || (busy && retries) ? work::answer_of(result) : work::Answer());
     });
     return {};
   }
@@ -36,7 +41,7 @@ class Withdrawal final : public work::Message {
  private:
   FeatureContext& context_;
   HttpCall call_;
-  bool tried_ = false;
+  int attempts_left_;
 };
 
 }  // namespace
@@ -87,9 +92,14 @@ void Dispatcher::queue_withdrawal(const Page& page, const Recipient& recipient,
   auto call =
       withdrawal_call(context_.settings().paging, recipient.contact, page.id, sent.external_id);
   if (!call || sent.bundled) return;
-  outboxes_.add(recipient.contact.channel, recipient.route(), sent.at,
+  // PagerDuty's event can be days old, and an outbox drops messages of that age.
+  const bool resolves = recipient.contact.channel == Channel::kPagerDuty;
+  const crdt::WallTime hour = std::chrono::floor<std::chrono::hours>(context_.cluster_time());
+  outboxes_.add(recipient.contact.channel, recipient.route(),
+                resolves ? std::max(sent.at, hour) : sent.at,
                 crdt::request_id_of({"withdrawal", page.id, sent.external_id}),
-                std::make_unique<Withdrawal>(context_, *std::move(call)));
+                std::make_unique<Withdrawal>(context_, *std::move(call),
+                                             resolves ? kPagerDutyResolveAttempts : 1));
 }
 
 bool Dispatcher::add_to(Bundle& bundle, const FoundPage& found, const Recipient& recipient) {
@@ -110,7 +120,7 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   const std::string route = recipient.route();
   const auto found = store_.find(queued.ref);
   // A peer that cannot send must leave no receipt, which would keep the others from sending.
-  if (!found || !can_send(context_, recipient.contact.channel)) {
+  if (!found || !can_send(context_, recipient.contact)) {
     return {.kind = Kind::kPostpone, .until = now + work::kRepairWait};
   }
   Roster roster(context_);
@@ -124,9 +134,11 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
     record_failure(bundle, recipient, "the limit for 15 minutes has been reached", false);
     return {.kind = Kind::kPostpone, .until = now + *wait};
   }
-  if (!pace_.admits(route, now)) return {Kind::kWait};
+  // PagerDuty gets an event for each page, which that page's end resolves.
+  const bool bundles = recipient.contact.channel != Channel::kPagerDuty;
+  if (bundles && !pace_.admits(route, now)) return {Kind::kWait};
   for (const PageRef& other : queued_.at(route)) {
-    if (bundle.pages.size() == kBundledPagesMax) break;
+    if (!bundles || bundle.pages.size() == kBundledPagesMax) break;
     if (const auto more = store_.find(other)) add_to(bundle, *more, recipient);
   }
   const bool signs_in = is_personal(recipient.contact) &&

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crdt/base/planted.h"
 #include "slack/incident/model/audience.h"
 #include "slack/paging/work/steps.h"
 #include "slack/paging/work/transmit.h"
@@ -17,6 +18,7 @@ constexpr std::chrono::minutes kPageRecheckEvery{1};
 constexpr std::chrono::seconds kOtherPeersWait{10};
 // After a long stop, older steps are not made up for.
 constexpr std::chrono::hours kCatchUpMax{1};
+constexpr std::chrono::hours kPagerDutyResolvedWithin{30 * 24};
 constexpr std::chrono::seconds kOwnerPollsEvery{10};
 constexpr std::chrono::seconds kOthersPollEvery{60};
 constexpr int kPagedIncidentsPerPass = 16;
@@ -34,6 +36,10 @@ void Escalator::changed(const ChannelId& incident, std::uint64_t row) {
   if (document && !has_pages(**document)) return;
   queue_.set_row(incident, row);
   queue_.wait_until(incident, context_.now().steady);
+}
+
+void Escalator::maintenance_changed() {
+  for (const ChannelId& id : incidents()) queue_.wait_until(id, context_.now().steady);
 }
 
 std::optional<crdt::Instant> Escalator::tick() {
@@ -61,6 +67,7 @@ void Escalator::examine(const ChannelId& id) {
   const bool open = incident.open();
   const std::vector<Page> pages = read_pages(**document);
   Roster roster(context_);
+  const Maintenance maintenance(context_);
   Sightings before = std::exchange(queue_.at(id), {});
   for (auto page = pages.begin(); page != pages.end(); ++page) {
     const auto earlier = before.find(page->id);
@@ -73,6 +80,7 @@ void Escalator::examine(const ChannelId& id) {
       change_at(turn, now, page_path(page->id, "stopped"), kPagerActor,
                 [&](Draft& draft) { draft.edit().write(page_path(page->id, "stopped"), ""); });
     } else if (page->waiting()) {
+      if (page->has_alerts && apply_maintenance(turn, maintenance)) continue;
       queue_messages(turn);
       if (page->escalating()) advance(turn);
     } else {
@@ -97,6 +105,45 @@ void Escalator::change_at(const Turn& turn, crdt::Instant due, const std::string
   store_.change(turn.incident, cause, actor, write);
   // If it was stored, the log reports the document before then.
   queue_.wait_until(turn.incident, now + work::kPollEvery);
+}
+
+// Time does not go back for a page. Otherwise two peers with different clocks would hold and
+// release its alerts in turns.
+bool Escalator::apply_maintenance(const Turn& turn, const Maintenance& maintenance) {
+  const Page& page = turn.page;
+  const crdt::Instant now = context_.now().steady;
+  const crdt::WallTime time = std::max(
+      {context_.cluster_time(), page.start.at, page.hold ? page.hold->at : crdt::WallTime()});
+  if (const auto next = maintenance.next_change(time); next && (page.hold || !page.exhausted)) {
+    queue_.wait_until(turn.incident, std::min(steady_time_of(*next), now + kPageRecheckEvery));
+  }
+  std::set<std::string> uncovered;
+  const Window* first_to_end = nullptr;
+  for (const auto& [name, labels] : page.firing_alerts) {
+    const Window* window = maintenance.covering(labels, time);
+    if (window == nullptr) {
+      uncovered.insert(name);
+    } else if (first_to_end == nullptr || window->end < first_to_end->end) {
+      first_to_end = window;
+    }
+  }
+  if (!page.hold) {
+    if (first_to_end == nullptr || !uncovered.empty()) return false;
+    if (crdt::planted(crdt::Bug::kMaintenanceHoldsFirstStepOnly) && !page.steps.empty())
+      return false;
+    const PageHold hold{time, first_to_end->end, first_to_end->id};
+    change_at(turn, now, page_path(page.id, "held"), kPagerActor,
+              [&](Draft& draft) { hold_page(draft, page, hold); });
+    return true;
+  }
+  withdraw_pushes(turn);
+  if (uncovered.empty() || crdt::planted(crdt::Bug::kHeldPageNeverReleased)) return true;
+  // The page can reach this peer before its window does.
+  const bool known = maintenance.find(page.hold->window) != nullptr;
+  change_at(turn, known ? now : steady_time_of(page.hold->until),
+            page_path(page.id, "released") + join_names(uncovered), kPagerActor,
+            [&](Draft& draft) { release_alerts(draft, page, uncovered); });
+  return true;
 }
 
 void Escalator::advance(const Turn& turn) {
@@ -139,7 +186,7 @@ void Escalator::queue_messages(const Turn& turn) {
     poll_pushover(turn, recipient);
     const std::uint32_t steps = steps_owed(page, recipient, now);
     if (steps == 0) continue;
-    if (can_send(context_, recipient.contact.channel)) {
+    if (can_send(context_, recipient.contact)) {
       dispatcher_.queue(turn.incident, page, recipient, steps);
     } else {
       report_missing_provider(turn, recipient, steps);
@@ -183,7 +230,9 @@ void Escalator::poll_pushover(const Turn& turn, const Recipient& recipient) {
 
 void Escalator::withdraw_pushes(const Turn& turn) {
   const auto recent = [&](const auto& sent) {
-    return sent.second.at + kCatchUpMax > context_.cluster_time();
+    const bool stays_open = sent.first.starts_with(kPagerDutyPrefix);
+    return sent.second.at + (stays_open ? kPagerDutyResolvedWithin : kCatchUpMax) >
+           context_.cluster_time();
   };
   if (std::ranges::none_of(turn.page.sent, recent)) return;
   for (const Recipient& recipient : recipients_of(turn.page, turn.roster)) {

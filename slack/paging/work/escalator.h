@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "slack/oncall/maintenance.h"
 #include "slack/oncall/roster.h"
 #include "slack/paging/work/dispatcher.h"
 #include "slack/work/queue.h"
@@ -21,6 +22,7 @@ class Escalator {
 
   // For a change to an incident's document.
   void changed(const ChannelId& incident, std::uint64_t row);
+  void maintenance_changed();
   [[nodiscard]] std::optional<std::uint64_t> oldest_row() const { return queue_.oldest_row(); }
   [[nodiscard]] std::optional<crdt::Instant> tick();
 
@@ -46,6 +48,8 @@ class Escalator {
   };
 
   void examine(const ChannelId& id);
+  // Returns true if the page must not go on, because of a window.
+  [[nodiscard]] bool apply_maintenance(const Turn& turn, const Maintenance& maintenance);
   void advance(const Turn& turn);
   void queue_messages(const Turn& turn);
   void report_missing_provider(const Turn& turn, const Recipient& recipient, std::uint32_t steps);

@@ -37,6 +37,7 @@ std::string Recipient::route() const {
 }
 
 std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::WallTime now) {
+  if (page.hold) return 0;
   const std::string route = recipient.route();
   const PageOutcome failed = outcome_at(page.failed, route);
   std::uint32_t done =

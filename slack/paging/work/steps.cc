@@ -8,6 +8,7 @@
 #include "slack/incident/change/page_changes.h"
 #include "slack/incident/model/audience.h"
 #include "slack/incident/view/phrases.h"
+#include "slack/text/calendar.h"
 
 namespace slack::paging {
 namespace {
@@ -88,10 +89,27 @@ void begin_next_step(Draft& draft, const Page& page, const Policy& policy, Roste
 void page_again(Draft& draft, const Page& page) {
   const std::string id = start_page(draft, page.start.target, page.start.text);
   for (const std::string_view part : {"alert", "over"}) {
-    crdt::for_each_below(draft.document(), page_path(page.id, part),
-                         [&](auto&, auto, std::string_view name) {
-                           draft.edit().write(page_path(id, part, crdt::unescape_part(name)), "");
-                         });
+    crdt::for_each_below(
+        draft.document(), page_path(page.id, part), [&](auto&, auto leaves, std::string_view name) {
+          draft.edit().write(page_path(id, part, crdt::unescape_part(name)), leaves.front().value);
+        });
+  }
+}
+
+void hold_page(Draft& draft, const Page& page, const PageHold& hold) {
+  draft.edit().write(page_path(page.id, "held"), pack(hold));
+  record_for_page(draft, page, EventType::kPageHeld, timestamp_text(hold.until));
+}
+
+// An alert that another peer adds to the held page meanwhile is not over, and is released in turn.
+void release_alerts(Draft& draft, const Page& page, const std::set<std::string>& alerts) {
+  const bool whole = page.alerts_over == 0 && alerts.size() == page.firing_alerts.size();
+  const std::string id =
+      start_page(draft, page.start.target,
+                 whole ? page.start.text : "Alerts are still firing after maintenance.");
+  for (const std::string& name : alerts) {
+    draft.edit().write(page_path(id, "alert", name), encode_labels(page.firing_alerts.at(name)));
+    draft.edit().write(page_path(page.id, "over", name), "");
   }
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 
 #include "slack/oncall/roster.h"
@@ -21,5 +22,9 @@ void begin_next_step(Draft& draft, const Page& page, const Policy& policy, Roste
 
 // Starts a page like one that has been acknowledged.
 void page_again(Draft& draft, const Page& page);
+
+void hold_page(Draft& draft, const Page& page, const PageHold& hold);
+// Moves some of a held page's firing alerts to a new page, which begins with the first step.
+void release_alerts(Draft& draft, const Page& page, const std::set<std::string>& alerts);
 
 }  // namespace slack::paging

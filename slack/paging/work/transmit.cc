@@ -103,6 +103,12 @@ bool can_send(const FeatureContext& context, Channel channel) {
   return provider == nullptr ? context.calls_slack() : !provider->url.empty();
 }
 
+bool can_send(const FeatureContext& context, const Contact& contact) {
+  return contact.channel == Channel::kPagerDuty
+             ? context.settings().paging.routing_keys.contains(contact.address)
+             : can_send(context, contact.channel);
+}
+
 void transmit(FeatureContext& context, const std::string& id, const Recipient& recipient,
               const std::vector<FoundPage>& pages, bool signs_in, OnSendResult on_result) {
   Notification notification = notification_of(context, id, recipient, pages, signs_in);

@@ -16,6 +16,7 @@ using OnSendResult = std::function<void(const SendResult&)>;
 
 // Whether this peer has the settings for the channel.
 [[nodiscard]] bool can_send(const FeatureContext& context, Channel channel);
+[[nodiscard]] bool can_send(const FeatureContext& context, const Contact& contact);
 
 // Sends a message about the pages, or a test page if there are none. `on_result` runs later.
 // With `signs_in`, the message's link also signs the recipient in.

@@ -3,6 +3,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include "slack/alerts/events/event.h"
 #include "slack/alerts/intake.h"
 
 namespace slack::alerts {
@@ -10,5 +11,9 @@ namespace slack::alerts {
 // Lists the rule, the severity and the people of each alert. The format is AlertPlan in
 // docs/openapi.yaml.
 [[nodiscard]] nlohmann::json explain_alerts(const Intake& intake, const Payload& payload);
+
+// Lists nothing for an event that is no trigger or resolution, or that has no title.
+[[nodiscard]] nlohmann::json explain_event(const Intake& intake, const AlertEvent& event,
+                                           std::string_view source);
 
 }  // namespace slack::alerts

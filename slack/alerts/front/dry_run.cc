@@ -1,4 +1,4 @@
-#include "slack/alerts/dry_run.h"
+#include "slack/alerts/front/dry_run.h"
 
 #include <nlohmann/json.hpp>
 #include <set>
@@ -31,6 +31,7 @@ nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
     alerts.push_back({{"name", plain_text(alert_name(alert))},
                       {"status", alert.end ? "resolved" : "firing"},
                       {"rule", position ? nlohmann::json(*position) : nlohmann::json()},
+                      {"labels", alert.labels},
                       {"ignore", rule.ignore},
                       {"severity", text_or_null(severity == nullptr ? "" : severity->label)},
                       {"lead", text_or_null(lead_of(intake, rule))},
@@ -41,6 +42,16 @@ nlohmann::json explain_alerts(const Intake& intake, const Payload& payload) {
                       {"workspace", rule.workspace}});
   }
   return alerts;
+}
+
+nlohmann::json explain_event(const Intake& intake, const AlertEvent& event,
+                             std::string_view source) {
+  Payload payload;
+  if (event.action != EventAction::kIgnore && !event.title.empty()) {
+    Alert& alert = payload.alerts.emplace_back(alert_of(event, source));
+    if (event.action == EventAction::kResolve) alert.end = alert.id.start;
+  }
+  return explain_alerts(intake, payload);
 }
 
 }  // namespace slack::alerts

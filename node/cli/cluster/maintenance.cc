@@ -1,0 +1,134 @@
+#include "node/cli/cluster/maintenance.h"
+
+#include <CLI/CLI.hpp>
+#include <iostream>
+#include <memory>
+
+#include "node/cli/common/peer_action.h"
+#include "node/cli/common/status_table.h"
+#include "node/findings/fields.h"
+#include "slack/json/json_reader.h"
+#include "slack/text/ascii.h"
+#include "slack/text/typed_text.h"
+
+namespace node::cli {
+namespace {
+
+constexpr std::string_view kMaintenancePath = "/api/v1/maintenance";
+
+struct MaintenanceOptions {
+  AdminOptions admin;
+  std::vector<std::string> labels;
+  bool all = false;
+  std::string duration;
+  std::string start;
+  std::string end;
+  std::string comment;
+  std::string id;
+  bool json = false;
+};
+
+crdt::Result<nlohmann::json> window_request(const MaintenanceOptions& options) {
+  if (options.labels.empty() && !options.all)
+    return crdt::Error("give labels such as env=staging, or --all");
+  if (options.duration.empty() && options.end.empty())
+    return crdt::Error("give the length, as in --for 2h, or --until TIME");
+  nlohmann::json body{{"match", nlohmann::json::object()}};
+  for (const std::string_view word : options.labels) {
+    const std::size_t equals = word.find('=');
+    if (equals == std::string_view::npos)
+      return crdt::Error("expected NAME=VALUE; found " + slack::quote_typed(word));
+    body["match"][std::string(slack::trim(word.substr(0, equals)))].push_back(
+        word.substr(equals + 1));
+  }
+  for (const auto& [key, value] : {std::pair("duration", options.duration),
+                                   {"start", options.start},
+                                   {"end", options.end},
+                                   {"comment", options.comment}}) {
+    if (!value.empty()) body[key] = value;
+  }
+  return {boost::system::in_place_value, std::move(body)};
+}
+
+int print_maintenance(const MaintenanceOptions& options, const nlohmann::json& answer,
+                      const std::string& text) {
+  std::cout << (options.json ? slack::json_text(answer) + '\n' : text);
+  return kDone;
+}
+
+int start_window(const MaintenanceOptions& options, AdminClient& client) {
+  const auto body = window_request(options);
+  if (!body) return failed(body.error(), kUnusable);
+  const auto window = client.ask("POST", kMaintenancePath, *body);
+  if (!window) return failed(window.error(), client.failure());
+  if (!options.json) {
+    std::cerr << "The pages of " << fields::text_at(*window, "scope") << " are held from "
+              << fields::text_at(*window, "start") << " until " << fields::text_at(*window, "end")
+              << ".\n";
+  }
+  return print_maintenance(options, *window, fields::text_at(*window, "id") + '\n');
+}
+
+int list_windows(const MaintenanceOptions& options, AdminClient& client) {
+  const auto answer = client.ask("GET", kMaintenancePath);
+  if (!answer) return failed(answer.error(), client.failure());
+  std::vector<std::vector<std::string>> rows{{"id", "start", "end", "scope", "comment", "by"}};
+  for (const nlohmann::json& window : slack::child(*answer, "windows")) {
+    std::vector<std::string>& row = rows.emplace_back();
+    for (const char* key : {"id", "start", "end", "scope", "comment"})
+      row.push_back(fields::text_at(window, key));
+    row.push_back(fields::text_at(slack::child(window, "by"), "name"));
+  }
+  return print_maintenance(
+      options, *answer, rows.size() > 1 ? draw_rows(rows) : "There are no maintenance windows.\n");
+}
+
+int end_window(const MaintenanceOptions& options, AdminClient& client) {
+  if (!slack::is_name(options.id))
+    return failed(crdt::Error("expected an id from `muster maintenance list`"), kUnusable);
+  const auto answer = client.ask("DELETE", std::string(kMaintenancePath) + '/' + options.id);
+  if (!answer) return failed(answer.error(), client.failure());
+  return print_maintenance(options, *answer,
+                           "The window has ended. Alerts that are still firing page now.\n");
+}
+
+}  // namespace
+
+void add_maintenance(CLI::App& app, Action& action) {
+  CLI::App* group =
+      app.add_subcommand("maintenance", "Hold the pages of alerts during planned work");
+  group->require_subcommand(1);
+  const std::string example =
+      "Example:\n  muster maintenance start env=staging 'host=db-*' --for 2h";
+  group->footer(example);
+  const auto add = [&](const char* name, const char* what, const std::string& footer,
+                       int (*run)(const MaintenanceOptions&, AdminClient&)) {
+    const auto options = std::make_shared<MaintenanceOptions>();
+    CLI::App* command = group->add_subcommand(name, what);
+    add_peer_action(*command, options, action, run);
+    command->add_flag("--json", options->json, "Print the result as JSON");
+    command->footer(footer);
+    return std::pair(command, options);
+  };
+  const auto [start, starting] =
+      add("start", "Add a window, and print its id",
+          "Alerts still open incidents. Those that are firing when the window ends page then.\n\n" +
+              example,
+          start_window);
+  CLI::Option* labels =
+      start->add_option("labels", starting->labels,
+                        "NAME=VALUE, where * is any text; repeat a name for alternatives");
+  start->add_flag("--all", starting->all, "Hold the pages of all alerts")->excludes(labels);
+  CLI::Option* duration = start->add_option("--for", starting->duration, "The length, such as 90m");
+  start->add_option("--until", starting->end, "The end, such as 2026-03-29T04:00:00Z")
+      ->excludes(duration);
+  start->add_option("--from", starting->start, "The start (default: now)");
+  start->add_option("--comment", starting->comment, "The reason");
+  add("list", "List the windows that have not ended", "Example:\n  muster maintenance list",
+      list_windows);
+  const auto [end, ending] = add("end", "End or cancel a window",
+                                 "Example:\n  muster maintenance end 3f9a01c27b54", end_window);
+  end->add_option("id", ending->id, "The window's id")->required();
+}
+
+}  // namespace node::cli

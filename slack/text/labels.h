@@ -1,0 +1,33 @@
+// The labels of an alert, and the patterns that select alerts by them.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace slack {
+
+using Labels = std::map<std::string, std::string, std::less<>>;
+// By label: patterns in lower case, one of which must match. "" matches an absent label.
+using LabelPatterns = std::map<std::string, std::vector<std::string>>;
+
+// Returns "" if there is no such entry. The name's case does not matter.
+[[nodiscard]] std::string_view label_value(const Labels& labels, std::string_view name);
+
+// Whether `value` matches `pattern`, in which "*" stands for any text.
+[[nodiscard]] bool matches_pattern(std::string_view pattern, std::string_view value);
+[[nodiscard]] bool matches_labels(const LabelPatterns& patterns, const Labels& labels);
+// Whether the author of `pattern` probably expected more than "*" to be special.
+[[nodiscard]] bool looks_like_regex(std::string_view pattern);
+
+// The next two functions lose detail, but never widen a match: if patterns that are not empty and
+// have no control characters match the result, they match the arguments.
+
+// Keeps the labels that both have. Of two different values, it keeps the common prefix.
+[[nodiscard]] Labels common_labels(const Labels& a, const Labels& b);
+// Cuts long values and leaves out labels, so that the result has at most about 2 KB.
+[[nodiscard]] std::string encode_labels(const Labels& labels);
+[[nodiscard]] Labels decode_labels(std::string_view bytes);
+
+}  // namespace slack
