@@ -202,7 +202,7 @@ S3Result<S3Page> parse_listing(std::string_view xml) {
     const auto bytes = crdt::number_in<std::uint64_t>(xml_element(*entry, "Size"));
     std::string key = xml_text(*entry, "Key");
     if (!bytes || key.empty()) return invalid;
-    page.entries.push_back({std::move(key), *bytes});
+    page.entries.push_back({std::move(key), *bytes, xml_text(*entry, "ETag")});
   }
   return page;
 }

@@ -38,6 +38,7 @@ using S3Query = std::map<std::string, std::string>;
 struct S3Entry {
   std::string key;
   std::uint64_t bytes = 0;
+  std::string etag{};
 
   bool operator==(const S3Entry&) const = default;
 };

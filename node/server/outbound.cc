@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "node/os/clock.h"
+#include "node/server/bucket_reads.h"
 #include "slack/features.h"
 
 namespace node {
@@ -32,6 +33,7 @@ crdt::Result<std::unique_ptr<OutboundServices>> OutboundServices::open(boost::as
                                                                        const Config& config,
                                                                        Intake& intake, Log& log) {
   std::unique_ptr<OutboundServices> services(new OutboundServices(io, intake, log));
+  services->name_ = config.replica.name;
   services->bot_token_ = config.slack_api.token;
   if (config.s3) {
     auto s3 = S3Client::open(io, *config.s3);
@@ -106,8 +108,20 @@ void OutboundServices::perform(Effects& effects) {
     if (call.token.empty()) call.token = bot_token_;
     pictures_->call(std::move(call));
   }
-  for (PostCall& call : effects.posts) post_client().call(std::move(call));
+  for (PostCall& call : effects.posts) {
+    call.request.read ? read_from_s3(call) : post_client().call(std::move(call));
+  }
   telemetry_->record(effects.samples);
+}
+
+void OutboundServices::read_from_s3(const PostCall& call) {
+  const auto done = [this, id = call.call](const slack::HttpResult& result) {
+    static_cast<void>(intake_.submit(PostAnswer{id, result}));
+  };
+  if (s3_) return read_bucket(*s3_, call.request, done);
+  boost::asio::post(io_, [this, done] {
+    done({.error = "peer " + name_ + " has no s3 section in its configuration"});
+  });
 }
 
 void OutboundServices::on_slack_answer(ApiAnswer answer, std::string_view why_lost) {

@@ -46,12 +46,14 @@ class OutboundServices {
   [[nodiscard]] crdt::Result<void> open_slack(boost::asio::io_context& io, const Config& config);
   [[nodiscard]] crdt::Result<void> open_pictures(boost::asio::io_context& io, const Config& config);
   [[nodiscard]] PostClient& post_client();
+  void read_from_s3(const PostCall& call);
   void on_slack_answer(ApiAnswer answer, std::string_view why_lost);
   void record(const slack::Sample& sample) { telemetry_->record({&sample, 1}); }
 
   boost::asio::io_context& io_;
   Intake& intake_;
   Log& log_;
+  std::string name_;
   std::string bot_token_;         // For calls that have no token of their own.
   std::unique_ptr<S3Client> s3_;  // Null unless S3 is configured.
   std::unique_ptr<Telemetry> telemetry_;

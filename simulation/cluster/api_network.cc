@@ -162,10 +162,22 @@ void ApiNetwork::fetch(NodeIndex from, node::PictureCall call,
   const bool local = call.job.origin == slack::PictureOrigin::kUpload;
   const Fate fate = local ? Fate::kReached : draw_fate(from);
   node::PictureAnswer answer{call.call, {.error = "the download failed", .temporary = true}};
-  if (fate == Fate::kReached) {
+  if (fate == Fate::kReached && call.job.source.starts_with("s3://")) {
+    answer.outcome = bucket_.fetch_picture(call.job.source);
+  } else if (fate == Fate::kReached) {
     answer.outcome =
         slack::fake::fetch_picture(slack_, kRunBegins + scheduler_.now(), call.job, call.token);
   }
+  const Duration takes =
+      fate == Fate::kLost ? kTimeout : 2 * (kWayMin + dice_[from].exponential(kWayMean));
+  scheduler_.after(takes, [on_answer = std::move(on_answer), answer] { on_answer(answer); });
+}
+
+void ApiNetwork::read(NodeIndex from, const node::PostCall& call,
+                      std::function<void(node::PostAnswer)> on_answer) {
+  const Fate fate = draw_fate(from);
+  node::PostAnswer answer{call.call, {.error = "the request failed"}};
+  if (fate == Fate::kReached) answer.result = bucket_.read(call.request);
   const Duration takes =
       fate == Fate::kLost ? kTimeout : 2 * (kWayMin + dice_[from].exponential(kWayMean));
   scheduler_.after(takes, [on_answer = std::move(on_answer), answer] { on_answer(answer); });

@@ -19,6 +19,7 @@
 #include "simulation/core/failure.h"
 #include "simulation/core/scheduler.h"
 #include "simulation/plan/plan.h"
+#include "slack/fake/bucket.h"
 #include "slack/fake/web_api.h"
 
 namespace simulation {
@@ -59,6 +60,9 @@ class ApiNetwork {
   // Downloads and converts a picture. Downloads fail in the same weather as calls.
   void fetch(NodeIndex from, node::PictureCall call,
              std::function<void(node::PictureAnswer)> on_answer);
+  // Reads from the bucket, in the same weather.
+  void read(NodeIndex from, const node::PostCall& call,
+            std::function<void(node::PostAnswer)> on_answer);
   void observe(std::function<void(const ExecutedCall&)> observer) {
     observers_.push_back(std::move(observer));
   }
@@ -67,6 +71,7 @@ class ApiNetwork {
   void observe_sending(OnSending observer) { on_sending_ = std::move(observer); }
 
   [[nodiscard]] slack::fake::SlackWebApi& slack() { return slack_; }
+  [[nodiscard]] slack::fake::Bucket& bucket() { return bucket_; }
   [[nodiscard]] SlackWeather& weather(NodeIndex node) { return weather_[node]; }
   void clear_weather();
 
@@ -89,6 +94,7 @@ class ApiNetwork {
   Scheduler& scheduler_;
   Coverage& coverage_;
   slack::fake::SlackWebApi slack_{kToken};
+  slack::fake::Bucket bucket_;
   std::vector<SlackWeather> weather_;
   std::vector<Dice> dice_;
   std::vector<std::function<void(const ExecutedCall&)>> observers_;

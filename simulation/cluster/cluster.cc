@@ -406,6 +406,11 @@ void Cluster::perform(Node& node, node::Effects&& effects) {
     api_.fetch(node.index, std::move(call), on_answer);
   }
   for (node::PostCall& call : effects.posts) {
+    if (call.request.read) {
+      note(node, "reads a bucket", call.request.read->key);
+      api_.read(node.index, call, on_answer);
+      continue;
+    }
     note(node, "posts a webhook", call.request.body);
     if (call.request.url != kPagerUrl) {
       webhooks_.post(node.index, std::move(call), on_answer);

@@ -3,6 +3,7 @@
 #include <optional>
 #include <utility>
 
+#include "simulation/follow/workload.h"
 #include "simulation/incident/audit.h"
 #include "simulation/incident/webhook_checks.h"
 #include "simulation/run/access_workload.h"
@@ -36,6 +37,22 @@ class AuditedPersonas final : public Workload {
  private:
   PersonaWorkload traffic_;
   PersonaAudit audit_;
+};
+
+class AuditedFollowing final : public Workload {
+ public:
+  explicit AuditedFollowing(const WorkloadContext& context)
+      : context_(context), traffic_(context.plan.options, context.cluster, context.scheduler) {}
+
+  void schedule() override { traffic_.schedule(); }
+  void check_peer(NodeIndex node) override { report_now(context_, traffic_.check_peer(node)); }
+  void audit(const HealedCluster& healed) override {
+    report_now(context_, traffic_.audit(healed.pass, healed.nothing_lost));
+  }
+
+ private:
+  WorkloadContext context_;
+  FollowWorkload traffic_;
 };
 
 class AuditedIncidents final : public Workload {
@@ -84,6 +101,7 @@ std::vector<std::unique_ptr<Workload>> make_workloads(const WorkloadContext& con
   all.push_back(std::make_unique<ModelWorkload>(context.plan, context.cluster, context.scheduler,
                                                 context.coverage, context.verdict,
                                                 context.operators));
+  all.push_back(std::make_unique<AuditedFollowing>(context));
   all.push_back(std::make_unique<AuditedPersonas>(context));
   all.push_back(std::make_unique<AuditedIncidents>(context));
   all.push_back(std::make_unique<AuditedWebhooks>(context));

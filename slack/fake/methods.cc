@@ -23,6 +23,7 @@ const MethodInfo* find_method(std::string_view name) {
       {"conversations.open", kTier3, "im:write"},
       {"conversations.replies", kTier3, "channels:history", false},
       {"conversations.setTopic", kTier2, "channels:manage"},
+      {"emoji.list", kTier2, "emoji:read", false},
       {"files.completeUploadExternal", kTier4, "files:write"},
       {"files.getUploadURLExternal", kTier4, "files:write"},
       {"oauth.v2.access", kTier4, "", false},

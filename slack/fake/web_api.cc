@@ -28,7 +28,8 @@ DecodedCall decode_form_call(std::string_view body) {
   DecodedCall decoded;
   constexpr std::string_view kTextArguments =
       "channel channel_id client_id client_secret code cursor exclude_archived external_id "
-      "filename force grant_type hash include_all_metadata inclusive initial_comment is_private "
+      "filename force grant_type hash include_all_metadata include_categories inclusive "
+      "initial_comment is_private "
       "latest length limit name oldest profile redirect_uri refresh_token return_im team_id text "
       "thread_ts timestamp topic trigger_id ts types user user_id users value view view_id";
   for (const std::string& name : split_list(kTextArguments, " ")) {
@@ -142,6 +143,7 @@ json SlackWebApi::answer(crdt::WallTime now, const std::string& method, const To
   if (auto answered = directory_.call(method, arguments)) return *std::move(answered);
   if (method == "files.getUploadURLExternal") return uploads_.start(arguments);
   if (method == "files.completeUploadExternal") return uploads_.complete(now, arguments);
+  if (method == "emoji.list") return emoji_.list(flag_argument(arguments, "include_categories"));
   if (method == "users.list") return users_.list(arguments, grant.allows("users:read.email"));
   if (method.starts_with("users.")) return users_.call(now, method, grant.user, arguments, image);
   if (method.starts_with("views.")) return views_.call(now, method, arguments);

@@ -15,6 +15,7 @@
 #include "slack/fake/channels/people.h"
 #include "slack/fake/channels/uploads.h"
 #include "slack/fake/client.h"
+#include "slack/fake/core/emoji.h"
 #include "slack/fake/core/users.h"
 #include "slack/fake/limits.h"
 #include "slack/fake/methods.h"
@@ -66,6 +67,7 @@ class SlackWebApi {
   [[nodiscard]] const OAuth& oauth() const { return oauth_; }
   [[nodiscard]] EventQueue& events() { return events_; }
   [[nodiscard]] Files& files() { return files_; }
+  [[nodiscard]] Emoji& emoji() { return emoji_; }
   [[nodiscard]] Views& views() { return views_; }
   [[nodiscard]] Client& client() { return client_; }
   [[nodiscard]] People& people() { return people_; }
@@ -124,6 +126,7 @@ class SlackWebApi {
   Uploads uploads_{setup_, directory_, channels_};
   Views views_{setup_, payloads_};
   Client client_{setup_, users_, views_, files_, directory_, channels_, responses_};
+  Emoji emoji_;
   SlackLimits limits_;
   std::map<std::string, std::string> refusals_;
   std::map<std::string, std::uint64_t> calls_;

@@ -5,6 +5,8 @@
 #include "slack/inbound/slash_command.h"
 #include "slack/json/json_reader.h"
 #include "slack/oncall/roster.h"
+#include "slack/persona/follow/follower.h"
+#include "slack/persona/follow/report.h"
 #include "slack/persona/front/api.h"
 #include "slack/persona/front/self_service.h"
 #include "slack/persona/front/status_events.h"
@@ -22,24 +24,30 @@ struct PersonaParts {
 
   FeatureContext& context;
   PersonaStore store{context};
-  Worker worker{context, store};
-  Onboarding onboarding{context, store};
+  EmojiCatalog emoji{context};
+  Worker worker{context, store, emoji};
+  Follower follower{context, store};
+  Onboarding onboarding{context, store, emoji};
   PersonaApi api{context, store, onboarding};
 };
 
 class PersonaFeature final : public Feature {
  public:
   [[nodiscard]] Manifest manifest() const override {
+    std::vector<Route> routes = PersonaApi::routes();
+    routes.push_back(
+        {"GET", kFollowRoute, Access::kReader, "The state of the followed users.json"});
     return {.name = "persona",
+            .version = 2,  // Version 1 follows no file and checks no emoji.
             .commands = {{"/persona", "Match your name and picture to your status",
                           "add | pause | help"}},
             .action_prefixes = {kActionPrefix},
             .events = {"user_change"},
-            .routes = PersonaApi::routes(),
+            .routes = routes,
             .key_prefixes = {kUserKeyPrefix, kPictureKeyPrefix, kTokenKeyPrefix,
-                             oncall::kPersonDocuments},
+                             oncall::kPersonDocuments, kFollowDocument},
             .initial_rows = 0,  // Worker scans the store.
-            .bot_scopes = {"commands", "chat:write", "users:read", "files:read"},
+            .bot_scopes = {"commands", "chat:write", "users:read", "files:read", "emoji:read"},
             .user_scopes = {"users.profile:read", "users.profile:write"},
             .counters = {{"persona_requests", "Status changes queued."},
                          {"persona_requests_deferred", "Status changes refused by a full queue."},
@@ -55,6 +63,8 @@ class PersonaFeature final : public Feature {
   void start(FeatureContext& context) override { parts_.emplace(context); }
 
   void serve(const RouteRequest& request, const Respond& respond) override {
+    if (request.route.path == kFollowRoute)
+      return respond(follow_response(read_follow_report(parts_->context)));
     parts_->api.serve(request, respond);
   }
 
@@ -86,17 +96,24 @@ class PersonaFeature final : public Feature {
 
   bool changed(FeatureContext&, std::string_view key, std::uint64_t) override {
     parts_->worker.changed(key);
+    parts_->follower.changed(key);
     return true;
   }
 
   std::optional<crdt::Instant> tick(FeatureContext& context) override {
     std::optional<crdt::Instant> deadline = parts_->worker.tick();
+    keep_earliest(deadline, parts_->follower.tick());
     if (parts_->onboarding.work())
       keep_earliest(deadline, context.now().steady + work::kSlicePause);
+    keep_earliest(deadline, parts_->emoji.tick());
     return deadline;
   }
 
-  [[nodiscard]] Backlog backlog() const override { return parts_->worker.backlog(); }
+  [[nodiscard]] Backlog backlog() const override {
+    Backlog backlog = parts_->worker.backlog();
+    backlog.gauges = follow_gauges(read_follow_report(parts_->context));
+    return backlog;
+  }
 
  private:
   std::optional<PersonaParts> parts_;

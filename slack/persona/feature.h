@@ -1,7 +1,8 @@
 // Personas: a user's display name and picture follow the status emoji.
 //
 // input/ parses what people supply, model/ stores it and decides what to do, work/ does it in the
-// background, and front/ serves requests. See docs/design/features.md.
+// background, follow/ applies a users.json from S3, and front/ serves requests. See
+// docs/design/features.md.
 #pragma once
 
 #include <memory>

@@ -2,6 +2,8 @@
 
 #include "slack/feature/settings.h"
 #include "slack/json/value_reader.h"
+#include "slack/persona/follow/report.h"
+#include "slack/persona/follow/source.h"
 
 namespace slack::persona {
 namespace {
@@ -32,7 +34,12 @@ Hooks persona_hooks() {
        {"personas.dead_letter_size", adopt_persona_setting<&PersonaSettings::dead_letter_size>},
        {"personas.sweep_seconds", adopt_persona_setting<&PersonaSettings::sweep_every>},
        {"personas.allow_private_addresses"}}};
-  return {.config_sections = {section}};
+  const auto validate = [](std::string_view, std::string_view json) {
+    return error_of(parse_follow_source(json));
+  };
+  return {.shared_keys = {{.key = kFollowKey, .validate = validate, .section = "personas"}},
+          .config_sections = {section},
+          .health_checks = {{kFollowRoute, check_followed_file}}};
 }
 
 }  // namespace slack::persona

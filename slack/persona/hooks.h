@@ -1,4 +1,4 @@
-// The "personas" section of the configuration file.
+// The personas' section of the configuration file, their shared key and their health check.
 #pragma once
 
 #include "slack/hooks/hooks.h"

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "slack/persona/follow/picture_index.h"
 #include "slack/persona/input/emoji.h"
 #include "slack/text/utf8.h"
 #include "tests/fuzz/target.h"
@@ -13,6 +14,10 @@ FUZZ_TARGET(users_file) {
   if (const auto emoji = persona::parse_emoji(bytes)) {
     CHECK(emoji->find_first_of(" /%<>&`") == std::string::npos);
     CHECK(persona::parse_emoji(*emoji) == emoji);
+  }
+  if (const auto source = persona::parse_follow_source(bytes); source && *source) {
+    const auto again = persona::parse_follow_source(nlohmann::json((*source)->url()).dump());
+    CHECK(!again || (*again)->bucket == (*source)->bucket);
   }
   for (const auto allowed : {persona::Sources::kWeb, persona::Sources::kFiles}) {
     const auto file = persona::parse_users_file(bytes, allowed);
@@ -25,5 +30,10 @@ FUZZ_TARGET(users_file) {
     nlohmann::json written = {{"team", file->team}, {"users", nlohmann::json::object()}};
     for (const auto& [id, entry] : file->users) written["users"][id] = persona::user_json(entry);
     CHECK(persona::parse_users_file(written.dump(), allowed) == file);
+    persona::PictureIndex index({"bucket", "folder/users.json"}, *file);
+    while (index.next_read()) index.add({200});
+    for (const auto& [id, entry] : file->users) {
+      for (const auto& [emoji, pair] : entry) CHECK(index.locate(id, pair.picture).etag.empty());
+    }
   }
 }

@@ -27,7 +27,8 @@ const std::vector<std::string_view> kFolderOrder = {
     "slack/incident/settings", "slack/incident/model", "slack/incident/links",
     "slack/incident/change", "slack/incident/fold", "slack/incident/view", kLastLibrary,
     "slack/chat/board", "slack/chat/notify", "slack/chat/front", "slack/api/index",
-    "slack/persona/input", "slack/persona/model", "slack/persona/work", "slack/persona/front",
+    "slack/persona/input", "slack/persona/model", "slack/persona/work", "slack/persona/follow",
+    "slack/persona/front",
     "slack/paging/providers", "slack/paging/work", "slack/paging/front",
     kAnyFeature, "slack", "slack/fake/core", "slack/fake/channels", "slack/fake",
 
@@ -41,7 +42,7 @@ const std::vector<std::string_view> kFolderOrder = {
 
     "simulation/core", "simulation/plan", "simulation/disk", "simulation/cluster",
     "simulation/check", "simulation/audit", "simulation/incident", "simulation/operators",
-    "simulation/paging", "simulation/run",
+    "simulation/paging", "simulation/follow", "simulation/run",
     "simulation/report", "simulation/cli", "simulation/maelstrom",
 };
 // clang-format on

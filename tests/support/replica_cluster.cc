@@ -221,6 +221,11 @@ void ReplicaCluster::perform(Node& node, node::Effects effects) {
     if (options_.pictures)
       CHECK(node.driver->submit(node::PictureAnswer{call.call, options_.pictures(call)}));
   }
+  for (const node::PostCall& call : effects.posts) {
+    if (!call.request.read || !options_.bucket) continue;
+    CHECK(node.driver->submit(
+        node::PostAnswer{call.call, options_.bucket(node.index, call.request)}));
+  }
 }
 
 void ReplicaCluster::submit_answer(std::size_t index, node::ApiAnswer answer) {

@@ -62,6 +62,7 @@ class ReplicaCluster {
         slack;
     std::function<void(std::size_t node, node::ReplicaConfig& config)> configure;
     std::function<slack::PictureOutcome(const node::PictureCall& call)> pictures;
+    std::function<slack::HttpResult(std::size_t node, const slack::HttpCall& call)> bucket;
   };
 
   ReplicaCluster(std::size_t nodes, std::uint64_t seed);

@@ -6,6 +6,7 @@
 #include "node/cli/app/forked.h"
 #include "node/cli/app/onboarding.h"
 #include "node/cli/app/parsed_option.h"
+#include "slack/persona/input/emoji.h"
 
 namespace node::cli {
 namespace {
@@ -78,6 +79,10 @@ int run_onboard(const OnboardOptions& options) {
   report.failures = local->failures;
   if (report.failures.empty() && options.admin.names_peer()) {
     return onboard_at_peer(options, std::move(file), std::move(*local), report);
+  }
+  if (const auto custom = slack::persona::custom_emoji_in(file); !custom.empty()) {
+    report.warnings.push_back(
+        slack::persona::unchecked_emoji_text({custom.begin(), custom.end()}, "no peer was asked"));
   }
   print_onboard_report(report, options.json);
   return report.failures.empty() ? kDone : kUnusable;

@@ -29,7 +29,8 @@ json onboard_json(const OnboardReport& report) {
           {"fetching", report.fetching},
           {"pending", report.pending},
           {"consent_url", report.consent_url},
-          {"failures", failures}};
+          {"failures", failures},
+          {"warnings", report.warnings}};
 }
 
 void print_pending_users(const OnboardReport& report) {
@@ -76,6 +77,9 @@ void print_onboard_report(const OnboardReport& report, bool as_json) {
     return;
   }
   print_onboard_text(report);
+  for (const std::string& warning : report.warnings) {
+    std::cerr << "Warning: " << escape_control(warning) << ".\n";
+  }
   for (const auto& [pair, reason] : report.failures) failed(crdt::Error(pair.describe(reason)));
 }
 

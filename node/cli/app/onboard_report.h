@@ -35,9 +35,10 @@ struct OnboardReport {
   std::vector<std::string> pending;    // Users who have not consented.
   std::string consent_url;
   std::vector<PictureFailure> failures;
+  std::vector<std::string> warnings;  // About emoji that may not exist.
 };
 
-// Prints to standard output. In text form, the failures go to standard error.
+// Prints to standard output. In text form, warnings and failures go to standard error.
 void print_onboard_report(const OnboardReport& report, bool as_json);
 
 }  // namespace node::cli

@@ -115,6 +115,12 @@ crdt::Result<void> Onboarding::post_batches(const slack::persona::UsersFile& fil
     if (!answer) return answer.error();
     changed += answer->at("changed").get<std::size_t>();
     for (const json& id : answer->at("pending")) report_.pending.push_back(id.get<std::string>());
+    for (const std::string& warning : answer->value("warnings", std::vector<std::string>())) {
+      // The dry run has already seen every emoji.
+      if (dry_run && std::ranges::count(report_.warnings, warning) == 0) {
+        report_.warnings.push_back(warning);
+      }
+    }
     report_.consent_url = answer->value("consent_url", "");
     done += batch.size();
     progress.show(done, file.users.size(), 0);

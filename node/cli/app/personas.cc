@@ -48,8 +48,9 @@ void add_persona_rows(const json& user, PersonaRows& rows) {
   for (const auto& [emoji, pair] : user.at("pairs").items()) {
     std::string picture = persona_cell(pair, {"picture_state", "picture_error"});
     if (picture == "-" && !pair.value("picture", "").empty()) picture = "stored";
-    rows.push_back(
-        {team, id, state, queue, escape_control(emoji), persona_cell(pair, {"name"}), picture});
+    const char* mark = pair.value("warning", "").empty() ? "" : " (does not exist)";
+    rows.push_back({team, id, state, queue, escape_control(emoji) + mark,
+                    persona_cell(pair, {"name"}), picture});
   }
 }
 

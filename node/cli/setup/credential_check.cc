@@ -65,8 +65,10 @@ CredentialCheck check_bot_scopes(const HttpAnswer& answer, const nlohmann::json&
   std::string granted = "," + std::string(answer.header("x-oauth-scopes")) + ",";
   std::erase(granted, ' ');
   if (granted == ",,") return {CheckOutcome::kUnchecked, "Slack did not list its scopes"};
+  constexpr std::string_view kOptionalScope = "emoji:read";  // It only enables a warning.
   std::string missing;
   for (const std::string_view scope : slack::bot_scopes()) {
+    if (scope == kOptionalScope) continue;
     if (granted.find("," + std::string(scope) + ",") != std::string::npos) continue;
     missing.append(missing.empty() ? "" : ", ").append(scope);
   }
@@ -75,7 +77,7 @@ CredentialCheck check_bot_scopes(const HttpAnswer& answer, const nlohmann::json&
             "the bot token lacks these scopes: " + missing +
                 "; add them under OAuth & Permissions and reinstall the app"};
   }
-  return {CheckOutcome::kAccepted, "it has every scope, in the workspace " +
+  return {CheckOutcome::kAccepted, "it has every required scope, in the workspace " +
                                        escape_control(slack::string_at(body, "team")) + " (" +
                                        escape_control(slack::string_at(body, "team_id")) + ")"};
 }

@@ -244,7 +244,13 @@ export type OnCallWarning = { code: string; message: string; remedy: string; urg
 export type Contact = Record<string, string | true | null>;
 export type Contacts = { person: string; contacts: Contact[]; channels: string[] };
 
-export type Pair = { name: string; picture: string; picture_state: string; picture_error: string };
+export type Pair = {
+  name: string;
+  picture: string;
+  picture_state: string;
+  picture_error: string;
+  warning?: string;
+};
 
 export type PersonaUser = {
   team: string;

@@ -51,14 +51,15 @@ const badgeOf = (name) => name && badge(...(BADGES[name] ?? ["neutral", name]));
 function passes({ state, queue, error, pairs }, filter) {
   if (filter === "pending") return state === "pending";
   if (filter === "queued") return queue !== "";
-  return filter === "" || error !== "" || Object.values(pairs).some((pair) => pair.picture_error);
+  const flawed = Object.values(pairs).some((pair) => pair.picture_error || pair.warning);
+  return filter === "" || error !== "" || flawed;
 }
 
 /**
  * @param {PersonaUser} user
  * @param {[string, Pair]} entry
  */
-function pairView(user, [emoji, { name, picture, picture_state, picture_error }]) {
+function pairView(user, [emoji, { name, picture, picture_state, picture_error, warning }]) {
   const src = apiUrl("/personas/picture", { hash: picture.slice(STORED_PICTURE.length) });
   const current = emoji.replaceAll(":", "") === user.emoji.replaceAll(":", "");
   return h(
@@ -72,6 +73,7 @@ function pairView(user, [emoji, { name, picture, picture_state, picture_error }]
       name ? h("p.prose", name) : h("p.muted", "Own name"),
       h("p.muted.mono.prose", emoji),
       picture_error && h("p.problem", picture_error),
+      warning && h("p.problem", warning),
     ),
     picture_state === "fetching" && badge("info", "Fetching picture"),
     current && badge("accent", "Current status"),

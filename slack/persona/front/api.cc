@@ -1,12 +1,12 @@
 #include "slack/persona/front/api.h"
 
-#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "slack/inbound/slash_command.h"
 #include "slack/persona/front/overview.h"
 #include "slack/persona/input/emoji.h"
 #include "slack/persona/model/picture_document.h"
+#include "slack/persona/model/team_check.h"
 #include "slack/text/ascii.h"
 #include "slack/text/sha256.h"
 
@@ -146,20 +146,13 @@ void PersonaApi::onboard(const Call& call) {
             });
 }
 
-// Catches a mistyped team. It does not refuse one that may belong to a listed organization.
 void PersonaApi::submit_if_allowed(OnboardRequest request) {
-  const auto& listed = context_.settings().workspaces;
-  const bool in_organization =
-      std::ranges::any_of(listed, [](const auto& id) { return id.starts_with('E'); });
-  if (in_organization || (listed.empty() && !context_.settings().oauth()))
-    return onboarding_.submit(std::move(request));
   const std::string team = request.file.team;
-  workspaces_.check_allowed({team}, [this, team, request = std::move(request)](
-                                        const crdt::Result<bool>& allowed) mutable {
-    if (!allowed || *allowed) return onboarding_.submit(std::move(request));
-    request.respond(error_response(
-        400, team + " may not use this cluster; check the id, or add it to slack.workspaces"));
-  });
+  check_team(context_, workspaces_, team,
+             [this, request = std::move(request)](const crdt::Result<void>& allowed) mutable {
+               if (allowed) return onboarding_.submit(std::move(request));
+               request.respond(error_response(400, allowed.error().message));
+             });
 }
 
 void PersonaApi::upload_picture(const Call& call) {
@@ -169,8 +162,11 @@ void PersonaApi::upload_picture(const Call& call) {
   const auto converted = [this, account = Account{call.team, call.user}, emoji = call.emoji,
                           respond = call.respond,
                           audit = call.audit](const PictureOutcome& outcome) {
-    if (outcome.error.empty()) return respond(store_upload(account, emoji, outcome.picture, audit));
-    respond(error_response(outcome.temporary ? 503 : 422, outcome.error));
+    if (!outcome.error.empty())
+      return respond(error_response(outcome.temporary ? 503 : 422, outcome.error));
+    onboarding_.respond_with_warnings(account.installation, {emoji},
+                                      store_upload(account, emoji, outcome.picture, audit),
+                                      respond);
   };
   context_.convert_picture(call.team, {PictureOrigin::kUpload, call.body}, converted);
 }

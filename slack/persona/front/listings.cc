@@ -46,20 +46,22 @@ crdt::Result<std::string> visit_page(FeatureContext& context, const Selection& s
           accounts.size() < kUsersPerPage ? "" : accounts.rbegin()->name()};
 }
 
-json pair_json(const Pair& pair) {
+json pair_json(const Pair& pair, const std::string& warning) {
   const std::string error = pair.incoming ? pair.incoming->error : "";
   const char* import_state = error.empty() ? "fetching" : "failed";
   return {
       {"name", pair.name},
       {"picture", pair.picture.hash.empty() ? "" : std::string(kStoredScheme) + pair.picture.hash},
       {"picture_state", pair.incoming ? import_state : ""},
-      {"picture_error", error}};
+      {"picture_error", error},
+      {"warning", warning}};
 }
 
 json overview_json(const Account& account, const Overview& overview) {
   const User& user = overview.user;
   json pairs = json::object();
-  for (const auto& [emoji, pair] : user.pairs) pairs[emoji] = pair_json(pair);
+  for (const auto& [emoji, pair] : user.pairs)
+    pairs[emoji] = pair_json(pair, user.emoji_warning(emoji));
   const auto own_name = user.history.state().halves[kName];
   const char* queue = user.request.queue == Queue::kRequest ? "request" : "dead_letter";
   return {{"team", account.installation},

@@ -56,10 +56,22 @@ void Onboarding::submit(OnboardRequest request) {
   jobs_.push_back({std::move(request), store_.new_id()});
 }
 
+void Onboarding::respond_with_warnings(const std::string& team, std::set<std::string> emoji,
+                                       const RouteResponse& response, const Respond& respond) {
+  if (response.status != 200) return respond(response);
+  emoji_.review(team, std::move(emoji), [=](const std::vector<std::string>& warnings) {
+    nlohmann::json body = nlohmann::json::parse(response.body);
+    body["warnings"] = warnings;
+    respond(json_response(body));
+  });
+}
+
 bool Onboarding::work() {
   for (int i = 0; i < kOnboardingSlice && !jobs_.empty(); ++i) {
     if (auto response = step(jobs_.front())) {
-      jobs_.front().request.respond(*std::move(response));
+      const OnboardRequest& request = jobs_.front().request;
+      respond_with_warnings(request.file.team, custom_emoji_in(request.file), *response,
+                            request.respond);
       jobs_.pop_front();
     }
   }

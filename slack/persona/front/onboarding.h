@@ -3,10 +3,12 @@
 #pragma once
 
 #include <list>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "slack/feature/route.h"
+#include "slack/persona/model/emoji_catalog.h"
 #include "slack/persona/model/store.h"
 
 namespace slack::persona {
@@ -21,9 +23,13 @@ struct OnboardRequest {
 
 class Onboarding {
  public:
-  Onboarding(FeatureContext& context, PersonaStore& store) : context_(context), store_(store) {}
+  Onboarding(FeatureContext& context, PersonaStore& store, EmojiCatalog& emoji)
+      : context_(context), store_(store), emoji_(emoji) {}
 
   void submit(OnboardRequest request);
+  // Sends `response`. If it reports success, it first gets "warnings" about the pairs' `emoji`.
+  void respond_with_warnings(const std::string& team, std::set<std::string> emoji,
+                             const RouteResponse& response, const Respond& respond);
   // Does one slice of work. Returns whether more remains.
   bool work();
 
@@ -51,6 +57,7 @@ class Onboarding {
 
   FeatureContext& context_;
   PersonaStore& store_;
+  EmojiCatalog& emoji_;
   std::list<Job> jobs_;
 };
 

@@ -26,13 +26,15 @@ std::string_view state_text(const Overview& overview) {
   return "Active: your name and picture follow your status emoji.";
 }
 
-json pair_row(const std::string& emoji, const Pair& pair) {
+json pair_row(const User& user, const std::string& emoji) {
+  const Pair& pair = user.pairs.at(emoji);
   std::string picture = pair.picture.hash.empty() ? "Your own photo" : "Saved picture";
   if (pair.incoming) {
     const std::string& error = pair.incoming->error;
     picture =
         error.empty() ? "Fetching the new picture" : "The new picture cannot be used: " + error;
   }
+  if (!user.emoji_warning(emoji).empty()) picture += "\n:warning: This emoji does not exist";
   return kit::section((emoji == kDefaultPair ? "Default:" : emoji) + "  " +
                           (pair.name.empty() ? "(your own name)" : pair.name) + '\n' + picture,
                       action_button("Edit", "edit", emoji));
@@ -52,7 +54,7 @@ json list_blocks(const Overview& overview, const std::string& first, std::size_t
   }
   auto next = pairs.lower_bound(first);
   for (; next != pairs.end() && count > 0; ++next, --count)
-    blocks.push_back(pair_row(next->first, next->second));
+    blocks.push_back(pair_row(overview.user, next->first));
   const bool needs_consent =
       !overview.connected || std::ranges::any_of(overview.problems, &Problem::needs_consent);
   if (needs_consent && !overview.consent_link.empty()) {

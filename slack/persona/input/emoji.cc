@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <optional>
+#include <set>
 
 #include "slack/text/ascii.h"
 #include "slack/text/typed_text.h"
@@ -116,6 +117,20 @@ crdt::Error emoji_too_long() {
   return crdt::Error("the emoji is longer than " + std::to_string(kEmojiBytesMax) + " bytes");
 }
 
+// Sorted.
+const std::vector<std::string>& standard_emoji_names() {
+  static const std::vector<std::string> kNames = [] {
+    std::set<std::string_view> names;
+    for (const EmojiSpelling& row : kEmojiSpellings) names.insert(row.name);
+    return std::vector<std::string>(names.begin(), names.end());
+  }();
+  return kNames;
+}
+
+std::string bare_emoji_name(std::string_view key) {
+  return std::string(without_colons(without_skin_tone(key)));
+}
+
 }  // namespace
 
 crdt::Result<std::string> parse_emoji(std::string_view text) {
@@ -150,6 +165,33 @@ crdt::Result<std::string> parse_pair_key(std::string_view text) {
 std::string without_skin_tone(std::string_view emoji) {
   const std::size_t joint = emoji.find("::");
   return std::string(joint == std::string_view::npos ? emoji : emoji.substr(0, joint + 1));
+}
+
+bool is_custom_emoji(std::string_view key) {
+  return key != kDefaultPair &&
+         !std::ranges::binary_search(standard_emoji_names(), bare_emoji_name(key));
+}
+
+std::string nearest_emoji(std::string_view key) {
+  constexpr std::size_t kComparedBytesMax = 40;  // Bounds the work. Few names are longer.
+  const std::string name = bare_emoji_name(key);
+  if (name.size() > kComparedBytesMax) return {};
+  const std::string nearest = nearest_of(name, standard_emoji_names());
+  return nearest.empty() ? nearest : ':' + nearest + ':';
+}
+
+std::string missing_emoji_text(const std::string& key, const std::string& nearest) {
+  return key + " is not an emoji in this workspace, so no status can have it" +
+         (nearest.empty() ? "" : "; the nearest standard one is " + nearest);
+}
+
+std::string unchecked_emoji_text(const std::vector<std::string>& keys, const std::string& reason) {
+  constexpr std::size_t kNamedMax = 10;
+  std::string text = "cannot check whether the workspace has the custom emoji";
+  for (std::size_t i = 0; i < std::min(keys.size(), kNamedMax); ++i)
+    text.append(i == 0 ? " " : ", ").append(keys[i]);
+  if (keys.size() > kNamedMax) text += " and " + std::to_string(keys.size() - kNamedMax) + " more";
+  return text + " because " + reason;
 }
 
 }  // namespace slack::persona

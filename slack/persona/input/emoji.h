@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "crdt/base/result.h"
 
@@ -23,5 +24,15 @@ inline constexpr std::string_view kDefaultPair = "default";
 
 // REQUIRES a result of parse_emoji(), or an empty string.
 [[nodiscard]] std::string without_skin_tone(std::string_view emoji);
+
+// These take a result of parse_pair_key().
+
+// Whether the key names an emoji that is not in the standard table.
+[[nodiscard]] bool is_custom_emoji(std::string_view key);
+// Returns the standard emoji that `key` may be a misspelling of, or an empty string.
+[[nodiscard]] std::string nearest_emoji(std::string_view key);
+[[nodiscard]] std::string missing_emoji_text(const std::string& key, const std::string& nearest);
+[[nodiscard]] std::string unchecked_emoji_text(const std::vector<std::string>& keys,
+                                               const std::string& reason);
 
 }  // namespace slack::persona

@@ -148,6 +148,16 @@ crdt::Result<UsersFile> parse_users_file(std::string_view text, Sources allowed)
   return file;
 }
 
+std::set<std::string> custom_emoji_in(const UsersFile& file) {
+  std::set<std::string> keys;
+  for (const auto& [user, entry] : file.users) {
+    for (const auto& [key, pair] : entry) {
+      if (is_custom_emoji(key)) keys.insert(key);
+    }
+  }
+  return keys;
+}
+
 nlohmann::json user_json(const UserEntry& entry) {
   nlohmann::json user = nlohmann::json::object();
   for (const auto& [key, pair] : entry) {

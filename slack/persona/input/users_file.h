@@ -3,6 +3,7 @@
 
 #include <map>
 #include <nlohmann/json_fwd.hpp>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -31,6 +32,9 @@ struct UsersFile {
 // Accepts {"lastUpdatedAt": ..., "users": {...}} or only the value of "users". An error refuses the
 // whole file and names the user and the field.
 [[nodiscard]] crdt::Result<UsersFile> parse_users_file(std::string_view text, Sources allowed);
+
+// Returns the keys of all pairs whose emoji is not a standard one.
+[[nodiscard]] std::set<std::string> custom_emoji_in(const UsersFile& file);
 
 // Returns one user's object. Empty halves are omitted.
 [[nodiscard]] nlohmann::json user_json(const UserEntry& entry);

@@ -63,6 +63,20 @@ std::vector<Problem> picture_problems(const User& user) {
   return problems;
 }
 
+std::vector<Problem> emoji_problems(const User& user) {
+  std::vector<Problem> problems;
+  for (const auto& [emoji, check] : user.emoji_checks) {
+    const std::string warning = user.emoji_warning(emoji);
+    if (warning.empty() || check.request.empty()) continue;
+    problems.push_back({"emoji" + emoji, check.request,
+                        std::string("Your pair is saved, but ")
+                            .append(warning)
+                            .append(". To change it, type /persona edit ")
+                            .append(emoji)});
+  }
+  return problems;
+}
+
 Problem missing_consent(const User& user) {
   const auto last_grant = user.history.latest().granted.time_since_epoch().count();
   return {"consent", std::to_string(last_grant),

@@ -21,6 +21,8 @@ struct Problem {
 [[nodiscard]] std::vector<Problem> profile_problems(const User& user, const ProfilePlan& plan);
 // Returns the failed imports that the user asked for.
 [[nodiscard]] std::vector<Problem> picture_problems(const User& user);
+// Returns the missing emoji that the user entered.
+[[nodiscard]] std::vector<Problem> emoji_problems(const User& user);
 [[nodiscard]] Problem missing_consent(const User& user);
 
 // Returns the link at which a user grants access, or "" if OAuth is not set up.

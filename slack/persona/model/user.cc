@@ -20,6 +20,7 @@ void visit_maps(auto& user, const auto& visit) {
   visit("refused", user.refusals);
   visit("told", user.told);
   visit("claim", user.claims);
+  visit("emoji", user.emoji_checks);
 }
 
 std::map<std::string, crdt::Bytes> leaves_of(const User& user) {
@@ -32,10 +33,11 @@ std::map<std::string, crdt::Bytes> leaves_of(const User& user) {
     if (!pair.name.empty()) leaves[path + "/name"] = pair.name;
     if (!pair.picture.hash.empty()) leaves[path + "/picture"] = pack(pair.picture);
     if (pair.incoming) leaves[path + "/import"] = pack(*pair.incoming);
-    if (pair.incoming || !pair.picture.hash.empty()) {
-      leaves[path + "/choice"] = pair.incoming ? pair.incoming->request : pair.picture.request;
-    }
+    if (pair.incoming || !pair.picture.hash.empty()) leaves[path + "/choice"] = pair.choice();
   }
+  if (user.listing != Listing::kNever) leaves["listing"] = pack(user.listing);
+  for (const auto& [emoji, applied] : user.followed)
+    leaves[crdt::child_path("followed", emoji)] = pack(applied);
   visit_maps(user, [&](std::string_view prefix, const auto& map) {
     for (const auto& [key, value] : map) leaves[crdt::child_path(prefix, key)] = pack(value);
   });
@@ -63,6 +65,17 @@ void read_pairs(const crdt::Document& document, User& user) {
     if (rest.ends_with("/name")) pair.name = value;
     if (rest.ends_with("/choice"))
       read_choice(document, path.substr(0, path.rfind('/')), value, pair);
+  });
+}
+
+void read_followed(const crdt::Document& document, User& user) {
+  for (const crdt::Leaf& leaf : document.at("listing"))
+    user.listing = std::max(user.listing, unpack<Listing>(leaf.value));
+  crdt::for_each_below(document, "followed", [&](auto&, const auto& leaves, std::string_view key) {
+    for (const crdt::Leaf& leaf : leaves) {
+      for (FollowedPair& applied : unpack<std::vector<FollowedPair>>(leaf.value))
+        user.followed[crdt::unescape_part(key)].push_back(std::move(applied));
+    }
   });
 }
 
@@ -106,6 +119,12 @@ bool User::uses_picture(const std::string& hash) const {
   return std::ranges::any_of(pairs, in_pair) || std::ranges::any_of(history.copies, in_copy);
 }
 
+std::string User::emoji_warning(const std::string& emoji) const {
+  const auto check = emoji_checks.find(emoji);
+  if (check == emoji_checks.end() || !check->second.missing || !pairs.contains(emoji)) return {};
+  return missing_emoji_text(emoji, check->second.nearest);
+}
+
 UserEntry User::exported(bool prefer_stored) const {
   UserEntry entry;
   for (const auto& [emoji, pair] : pairs) {
@@ -131,6 +150,7 @@ void User::disconnect(Disconnection how) {
   mode = Mode::kDisconnecting;
   pairs.clear();
   refusals.clear();
+  followed.clear();
 }
 
 void set_picture_source(Pair& pair, PictureImport source) {
@@ -154,6 +174,7 @@ User read_user(const crdt::Document& document) {
   if (const auto* leaf = document.winner("disconnection"))
     user.disconnection = unpack<Disconnection>(leaf->value);
   read_pairs(document, user);
+  read_followed(document, user);
   visit_maps(user, [&]<class Value>(std::string_view prefix, std::map<std::string, Value>& map) {
     crdt::for_each_below(document, prefix, [&](const auto& path, auto, std::string_view key) {
       map[crdt::unescape_part(key)] = unpack<Value>(document.winner(path)->value);

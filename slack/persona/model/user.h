@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <tuple>
+#include <vector>
 
 #include "crdt/document/edit.h"
 #include "slack/feature/picture.h"
@@ -22,6 +23,8 @@ inline constexpr std::string_view kUserKeyPrefix = "persona/";
 // The values of these enums are stored.
 enum class Mode { kAbsent = 0, kActive = 1, kPaused = 2, kDisconnecting = 3 };
 enum class Queue { kNone = 0, kRequest = 1, kDeadLetter = 2 };
+// Whether the followed users.json has the user.
+enum class Listing { kNever = 0, kListed = 1, kDropped = 2 };
 
 struct PictureRef {
   std::string hash;
@@ -50,6 +53,31 @@ struct Pair {
   std::optional<PictureImport> incoming{};
 
   [[nodiscard]] bool empty() const { return name.empty() && picture.hash.empty() && !incoming; }
+  // The request that chose the picture, or an empty string without one.
+  [[nodiscard]] std::string choice() const {
+    return incoming ? incoming->request : picture.request;
+  }
+};
+
+// A pair as the followed users.json last set it. All fields are empty if the file removed it.
+struct FollowedPair {
+  std::string name{};
+  std::string url{};
+  std::string etag{};     // Of an object in S3.
+  std::string request{};  // Pair::choice().
+
+  static auto fields(auto& self) { return std::tie(self.name, self.url, self.etag, self.request); }
+  bool operator==(const FollowedPair&) const = default;
+};
+
+// About a pair whose emoji is not a standard one, until Slack confirms that it exists.
+struct EmojiCheck {
+  std::string request{};  // Set if the user entered the pair, and so gets a message.
+  bool missing = false;
+  std::string nearest{};  // See nearest_emoji().
+
+  static auto fields(auto& self) { return std::tie(self.request, self.missing, self.nearest); }
+  bool operator==(const EmojiCheck&) const = default;
 };
 
 // The user's status change that is waiting to be applied.
@@ -99,11 +127,17 @@ struct User {
   std::map<std::string, Refusal> refusals;
   std::map<std::string, std::string> told;    // By topic: the cause of the last direct message.
   std::map<std::string, std::string> claims;  // By claim id: a picture's hash.
+  Listing listing = Listing::kNever;          // Outlasts a disconnection.
+  // By emoji. There are several if peers applied the file concurrently.
+  std::map<std::string, std::vector<FollowedPair>> followed;
+  std::map<std::string, EmojiCheck> emoji_checks;  // By emoji.
   std::string shift_emoji;  // Of a schedule for which the user is on call. Not in the document.
 
   // Returns what the pairs prescribe for a status emoji. An empty half stands for the user's own.
   [[nodiscard]] Halves persona_for(const std::string& emoji) const;
   [[nodiscard]] bool uses_picture(const std::string& hash) const;
+  // Returns an empty string unless the user has this pair and its emoji is known to be missing.
+  [[nodiscard]] std::string emoji_warning(const std::string& emoji) const;
   // Returns the pairs as they appear in users.json.
   [[nodiscard]] UserEntry exported(bool prefer_stored) const;
 

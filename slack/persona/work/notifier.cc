@@ -38,6 +38,7 @@ bool Notifier::advance(const Turn& turn) {
   if (!bench_.context.settings().oauth()) return true;
   const User& user = turn.user;
   std::vector<Problem> problems = picture_problems(user);
+  std::ranges::copy(emoji_problems(user), std::back_inserter(problems));
   std::ranges::copy(profile_problems(user, turn.plan), std::back_inserter(problems));
   if (!turn.token && user.mode == Mode::kActive) problems.push_back(missing_consent(user));
   const auto untold = std::ranges::find_if(problems, [&](const Problem& problem) {

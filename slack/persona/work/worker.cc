@@ -59,6 +59,7 @@ void Worker::examine(const Account& account) {
   if (!applier_.calling(account)) photo_saver_.advance(turn);
   applier_.advance(turn);
   importer_.advance(turn);
+  check_emoji(bench_, emoji_, turn);
   if (request.queue != Queue::kNone && !applier_.calling(account)) finish_request(turn);
   cleaner_.advance(turn, turn.user.mode == Mode::kAbsent || notifier_.advance(turn));
 }

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "slack/persona/work/cleaner.h"
+#include "slack/persona/work/emoji_checker.h"
 #include "slack/persona/work/importer.h"
 #include "slack/persona/work/notifier.h"
 #include "slack/persona/work/photo_saver.h"
@@ -15,7 +16,8 @@ namespace slack::persona {
 
 class Worker {
  public:
-  Worker(FeatureContext& context, PersonaStore& store) : bench_{context, store} {}
+  Worker(FeatureContext& context, PersonaStore& store, EmojiCatalog& emoji)
+      : bench_{context, store}, emoji_(emoji) {}
 
   // `key` names a user, a token, a picture or a user's on-call state.
   void changed(std::string_view key);
@@ -29,6 +31,7 @@ class Worker {
   void report_sizes();
 
   Workbench bench_;
+  EmojiCatalog& emoji_;
   Applier applier_{bench_};
   PhotoSaver photo_saver_{bench_};
   Importer importer_{bench_};

@@ -44,6 +44,7 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /onboard", "o"},
     {"GET /personas", "ro"},
     {"GET /personas/export", "o"},
+    {"GET /personas/follow", "ro"},
     {"GET /personas/picture", "ro"},
     {"POST /personas/picture", "o"},
     {"POST /personas/remove", "o"},

@@ -51,7 +51,11 @@ ReplicaCluster::Options World::options(const std::function<void(slack::AppSettin
   options.pictures = [this](const node::PictureCall& call) -> slack::PictureOutcome {
     ++downloads;
     if (downloads_fail) return {.error = "the server answered 404"};
+    if (call.job.source.starts_with("s3://")) return bucket.fetch_picture(call.job.source);
     return slack::fake::fetch_picture(slack, now(), call.job, call.token);
+  };
+  options.bucket = [this](std::size_t peer, const slack::HttpCall& call) {
+    return read_bucket ? read_bucket(peer, call) : bucket.read(call);
   };
   return options;
 }

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "slack/fake/bucket.h"
 #include "slack/fake/picture.h"
 #include "tests/support/admin_tokens.h"
 #include "tests/support/replica_cluster.h"
@@ -59,6 +60,9 @@ struct World {
 
   slack::fake::SlackWebApi slack;
   std::string beach_url = slack.files().put("/beach.png", {kBeachPhoto});
+  slack::fake::Bucket bucket;
+  // If set, replaces `bucket` for a peer's reads of files and listings.
+  std::function<slack::HttpResult(std::size_t peer, const slack::HttpCall&)> read_bucket;
   std::vector<node::ApiCall> calls;
   std::size_t downloads = 0;
   bool downloads_fail = false;

@@ -3,32 +3,10 @@
 
 #include "slack/persona/model/picture_document.h"
 #include "slack/persona/model/user.h"
+#include "tests/slack/persona/model/document_copy.h"
 
 namespace slack::persona {
 namespace {
-
-struct DocumentCopy {
-  crdt::ReplicaId id;
-  crdt::Document document{};
-
-  void edit(const auto& write) {
-    crdt::Edit started(document, id, {}, {static_cast<std::int64_t>(id.value)});
-    write(started);
-    document.apply(started.finish());
-  }
-
-  void change(const auto& modify) {
-    User user = read_user(document);
-    modify(user);
-    edit([&](crdt::Edit& started) { write_changes(read_user(document), user, started); });
-  }
-
-  void sync(DocumentCopy& other) {
-    document.merge(other.document.fragment(document.context()));
-    other.document.merge(document.fragment(other.document.context()));
-    EXPECT_EQ(document, other.document);
-  }
-};
 
 struct PersonaDocuments : testing::Test {
   DocumentCopy a{{1}};

@@ -1,0 +1,25 @@
+// An S3 bucket in memory that answers a feature's reads, as GetObject and ListObjectsV2 do.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <string>
+
+#include "slack/feature/http_call.h"
+#include "slack/feature/picture.h"
+
+namespace slack::fake {
+
+struct Bucket {
+  std::string name = "personas";
+  std::map<std::string, std::string> objects{};  // By key.
+  std::size_t page_size = 1'000;
+  bool may_list = true;
+
+  // REQUIRES `call.read`.
+  [[nodiscard]] HttpResult read(const HttpCall& call) const;
+  // Converts the picture at an s3:// URL.
+  [[nodiscard]] PictureOutcome fetch_picture(const std::string& url) const;
+};
+
+}  // namespace slack::fake
