@@ -4,6 +4,7 @@
 
 #include "slack/api/inputs.h"
 #include "slack/api/render.h"
+#include "slack/inbound/slash_command.h"
 #include "slack/incident/fold/rewind.h"
 #include "slack/incident/settings/store.h"
 #include "slack/incident/view/moments.h"
@@ -90,11 +91,13 @@ RouteResponse get_people(const ApiRequest& call) {
   if (auto refusal = in.refusal()) return *refusal;
   const Caller& caller = call.request.caller;
   nlohmann::json people = nlohmann::json::array();
-  std::vector<std::string> keys =
-      call.context.document_keys(users::kPersonKeyPrefix, {}, caller.guest ? 0 : kPeopleReadMax);
-  const std::string own_key =
-      std::string(users::kPersonKeyPrefix).append(call.request.query.at("q"));
-  if (std::ranges::binary_search(keys, own_key)) keys = {own_key};
+  if (caller.guest) return json_response({{"people", std::move(people)}});
+  const std::string_view typed = call.request.query.at("q");
+  const std::string own_key = std::string(users::kPersonKeyPrefix).append(typed);
+  std::vector<std::string> keys;
+  if (is_slack_id(typed)) keys = call.context.document_keys(own_key, {}, 1);
+  if (keys.empty() || keys.front() != own_key)
+    keys = call.context.document_keys(users::kPersonKeyPrefix, {}, kPeopleReadMax);
   for (const std::string& key : keys) {
     const std::string id = key.substr(users::kPersonKeyPrefix.size());
     users::Person person;
