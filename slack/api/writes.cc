@@ -28,11 +28,7 @@ std::optional<RouteResponse> apply_fields(Draft& draft, const FieldWrites& write
     if (is_ahead(draft.document(), set)) {
       return error_response(409, "the version that you name has not reached this peer");
     }
-    if (set.field.kind != FieldKind::kDue) {
-      apply_field(draft, set);
-    } else if (require_present(draft, *draft.task(set.field.task))) {
-      draft.set(set.field, set.value);
-    }
+    apply_field(draft, set);
   }
   return std::nullopt;
 }

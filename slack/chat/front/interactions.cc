@@ -50,10 +50,11 @@ Outcome set_field(Session& session, SetField set) {
   if (set.field.kind == FieldKind::kLead && set.value == kMe) set.value = session.sender().user_id;
   const bool done = set.field.kind == FieldKind::kStatus && set.value == kDone;
   const bool take = set.field.kind == FieldKind::kAssignee && set.value == kOn;
-  return session.change(done   ? "done"
-                        : take ? "take"
-                               : "update",
-                        [&](Draft& draft) { apply_field(draft, set); });
+  const std::string_view verb = done ? "done" : take ? "take" : "update";
+  return session.change(verb, [&](Draft& draft) {
+    if (!has_buttons(set.field.kind)) return draft.refuse({"A button cannot make that change."});
+    apply_field(draft, set);
+  });
 }
 
 Outcome act_on_press(Session& session, const Press& press) {

@@ -82,7 +82,6 @@ bool is_ahead(const crdt::Document& document, const SetField& set) {
 
 void apply_field(Draft& draft, const SetField& set) {
   const FieldId& id = set.field;
-  if (!has_buttons(id.kind)) return draft.refuse({"A button cannot make that change."});
   if (id.kind < FieldKind::kDeclared) {
     const Task* task = draft.task(id.task);
     if (task == nullptr) return draft.refuse({"That task no longer exists."});

@@ -177,5 +177,13 @@ TEST_F(Corrections, ADuplicateNamesAnotherIncidentThatTheSenderMaySee) {
   EXPECT_EQ(team.write("PATCH", path, {{"duplicate_of", id}})["incident"]["mark"], "duplicate");
 }
 
+TEST_F(Corrections, CannotBeMadeWithAButton) {
+  std::string reply = team.ir("declare Cart is down");
+  const std::string_view title = "i/title";
+  reply.replace(reply.find(title), title.size(), "i/started");
+  EXPECT_THAT(team.press(reply, "Rename this one"),
+              testing::HasSubstr("A button cannot make that change"));
+}
+
 }  // namespace
 }  // namespace tests::incident
