@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "slack/chat/notify/onboarding.h"
 #include "slack/feature/packed.h"
 #include "slack/feature/workspaces.h"
 #include "slack/inbound/slash_command.h"
@@ -133,7 +134,7 @@ void propose_name_search(Turn& turn, const ChannelRequest& request, const Destin
 }
 
 // People may have joined the incident in the console while it had no channel.
-std::string people_to_invite(const Turn& turn, const ChannelRequest& request) {
+std::vector<std::string> people_to_invite(const Turn& turn, const ChannelRequest& request) {
   std::vector<std::string> users;
   const auto add = [&](const std::string& user) {
     const bool fresh = std::ranges::count(users, user) == 0 && users.size() < kInvitedMax;
@@ -144,9 +145,7 @@ std::string people_to_invite(const Turn& turn, const ChannelRequest& request) {
   const auto others = request.is_private ? audience_of(turn.document, turn.incident, turn.notices)
                                          : participants_of(turn.document, turn.incident);
   for (const std::string& user : others) add(user);
-  std::string list;
-  for (const std::string& user : users) list.append(list.empty() ? "" : ",").append(user);
-  return list;
+  return users;
 }
 
 // The declarer's access must not lapse before Slack has listed the members.
@@ -161,11 +160,40 @@ void end_channel_request(const Handle& handle, const ChannelRequest& request) {
                         [](crdt::Edit& edit) { edit.remove(kWantedPath); });
 }
 
+// Onboarding invites appointees one by one, because a call for several users does not say whom
+// Slack has refused. Returns the others and the declarer, or else one user, whose call ends the
+// request.
+std::vector<std::string> invited_together(const Turn& turn, const ChannelRequest& request) {
+  const std::vector<std::string> people = people_to_invite(turn, request);
+  // A private channel's members include the app, which cannot be invited.
+  const auto is_absent = [&](const std::string& user) {
+    return turn.notices.winner(member_path(user)) == nullptr;
+  };
+  const auto appointees = appointees_to_invite(turn);
+  std::vector<std::string> together;
+  for (const std::string& user : people) {
+    if (is_absent(user) && (user == request.user || !appointees.contains(user)))
+      together.push_back(user);
+  }
+  if (!together.empty() || people.empty()) return together;
+  const auto absent = std::ranges::find_if(people, is_absent);
+  return {absent == people.end() ? people.front() : *absent};
+}
+
 void propose_invitation(Turn& turn, const ChannelRequest& request) {
-  const std::string users = people_to_invite(turn, request);
-  if (users.empty()) return;
-  const auto on_result = [handle = turn.handle, request](const ApiOutcome& outcome) {
-    if (outcome.verdict == ApiVerdict::kDone) end_channel_request(handle, request);
+  const std::vector<std::string> people = invited_together(turn, request);
+  if (people.empty()) return;
+  const std::string& first = people.front();
+  const auto appointees = appointees_to_invite(turn);
+  std::string users = first;
+  for (std::size_t i = 1; i < people.size(); ++i) users.append(",").append(people[i]);
+  std::optional<crdt::WallTime> appointed_at;
+  if (appointees.contains(first)) appointed_at = time_of(appointees.at(first)->rank);
+  const auto on_result = [handle = turn.handle, request, first,
+                          appointed_at](const ApiOutcome& outcome) {
+    if (outcome.verdict != ApiVerdict::kDone) return;
+    if (appointed_at) record_invitation(handle, first, *appointed_at, outcome);
+    end_channel_request(handle, request);
   };
   // With "force", one user who cannot be invited does not keep the others out.
   turn.propose("invite", kInviteToChannel,

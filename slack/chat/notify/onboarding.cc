@@ -21,6 +21,17 @@ struct Invitation {
   static auto fields(auto& self) { return std::tie(self.appointed_at, self.error); }
 };
 
+bool needs_onboarding(const Turn& turn) {
+  const Incident& incident = turn.incident;
+  return turn.handle.id.is_placeholder() && incident.channel && incident.declared &&
+         !incident.archived && !incident.merged_into;
+}
+
+bool is_outside_channel(const Turn& turn, const std::string& user) {
+  return !turn.document.at(left_path(user)).empty() ||
+         !turn.document.at(visitor_path(user)).empty();
+}
+
 // Returns each user's latest appointment.
 std::map<std::string, const crdt::Leaf*> appointments_of(const Turn& turn) {
   std::map<std::string, const crdt::Leaf*> latest;
@@ -45,11 +56,7 @@ std::map<std::string, const crdt::Leaf*> appointments_of(const Turn& turn) {
 void propose_invitation_of(Turn& turn, const std::string& user, crdt::WallTime appointed_at) {
   const auto on_result = [handle = turn.handle, user, appointed_at](const ApiOutcome& outcome) {
     if (outcome.transient() || outcome.verdict == ApiVerdict::kNoAccess) return;
-    handle.update_record([&](crdt::Edit& edit) {
-      edit.write("invited/" + user, pack(Invitation{appointed_at, outcome.error.substr(0, 80)}));
-      // The user may have joined a private channel.
-      if (!edit.document().at(kPrivatePath).empty()) edit.write(kRecheckPath, "");
-    });
+    record_invitation(handle, user, appointed_at, outcome);
   };
   turn.propose("invite " + user, kInviteToChannel,
                {json_text({{"channel", turn.address().channel}, {"users", user}}), on_result});
@@ -69,17 +76,13 @@ Notice failure_notice(const Turn& turn, const std::string& user, const crdt::Lea
 
 // Someone who has left the channel stays out until their next appointment.
 void plan_invitations(Turn& turn, std::vector<Notice>& notices) {
-  const crdt::WallTime created_at = read_field(turn.document, kAddressPath).time();
-  for (const auto& [user, appointment] : appointments_of(turn)) {
+  for (const auto& [user, appointment] : appointees_to_invite(turn)) {
     const crdt::WallTime time = time_of(appointment->rank);
-    const bool is_outside =
-        !turn.document.at(left_path(user)).empty() || !turn.document.at(visitor_path(user)).empty();
-    const bool is_there = appointment->stamp.author == user && !is_outside;
-    if (is_there || std::max(time, created_at) < turn.now - kNoticeLifetime) continue;
     const crdt::Leaf* stored = turn.notices.winner("invited/" + user);
     const auto last = unpack<Invitation>(stored == nullptr ? "" : stored->value);
     const bool failed = !last.error.empty();
-    if (stored == nullptr || (time > last.appointed_at && (failed || is_outside))) {
+    if (stored == nullptr ||
+        (time > last.appointed_at && (failed || is_outside_channel(turn, user)))) {
       propose_invitation_of(turn, user, time);
     } else if (failed && appointment->stamp.author != user) {
       notices.push_back(failure_notice(turn, user, *appointment, last));
@@ -124,11 +127,30 @@ void collect_links(Turn& turn, std::vector<Notice>& notices) {
 
 }  // namespace
 
+std::map<std::string, const crdt::Leaf*> appointees_to_invite(const Turn& turn) {
+  if (!needs_onboarding(turn)) return {};
+  const crdt::WallTime created_at = read_field(turn.document, kAddressPath).time();
+  auto appointees = appointments_of(turn);
+  std::erase_if(appointees, [&](const auto& entry) {
+    const std::string& user = entry.first;
+    const crdt::Leaf& appointment = *entry.second;
+    const bool is_there = appointment.stamp.author == user && !is_outside_channel(turn, user);
+    return is_there || std::max(time_of(appointment.rank), created_at) < turn.now - kNoticeLifetime;
+  });
+  return appointees;
+}
+
+void record_invitation(const Handle& handle, const std::string& user, crdt::WallTime appointed_at,
+                       const ApiOutcome& outcome) {
+  handle.update_record([&](crdt::Edit& edit) {
+    edit.write("invited/" + user, pack(Invitation{appointed_at, outcome.error.substr(0, 80)}));
+    // The user may have joined a private channel.
+    if (!edit.document().at(kPrivatePath).empty()) edit.write(kRecheckPath, "");
+  });
+}
+
 void plan_onboarding(Turn& turn, std::vector<Notice>& notices) {
-  const Incident& incident = turn.incident;
-  if (!turn.handle.id.is_placeholder() || !incident.channel || !incident.declared ||
-      incident.archived)
-    return;
+  if (!needs_onboarding(turn)) return;
   plan_invitations(turn, notices);
   collect_links(turn, notices);
   if (turn.notices.winner(kTopicWantedPath) != nullptr) propose_topic(turn);

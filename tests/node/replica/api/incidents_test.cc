@@ -44,6 +44,10 @@ TEST(ApiIncidents, RunsAnIncidentFromDeclarationToPostmortem) {
   EXPECT_THAT(team.read(path + "/timeline").dump(), HasSubstr("graphs look fine"));
   EXPECT_THAT(team.call("GET", path + "/postmortem").reply.body, HasSubstr("tell sales"));
   EXPECT_EQ(team.read(path + "/postmortem?format=json")["incident"]["title"], "Checkout is down");
+  for (const char* id : {"U2", "u2"}) {
+    EXPECT_EQ(team.read("/people?q=" + std::string(id))["people"],
+              json::parse(R"([{"id":"U2","name":"Bob"}])"));
+  }
   EXPECT_EQ(team.read("/people?q=BO")["people"], json::parse(R"([{"id":"U2","name":"Bob"}])"));
   EXPECT_EQ(team.read("/settings")["severities"].size(), 4);
 }
@@ -110,6 +114,19 @@ TEST(ApiIncidents, EditsOfTwoAlertIncidentsConflictWhenTheyMerge) {
   team.write("PATCH", path, {{"lead", "U1"}});
   team.run(60s);
   EXPECT_THAT(team.read(path, {kOperator, 2})["conflicts"], IsEmpty());
+}
+
+TEST(ApiIncidents, TheLeadOfANewChannelIsInvitedOnce) {
+  for (const bool is_private : {false, true}) {
+    for (const bool declared_by_lead : {false, true}) {
+      ApiTeam team;
+      const Via via{declared_by_lead ? team.sign_in_from_slack("U2") : kOperator};
+      team.declare({{"title", "Checkout is down"}, {"lead", "U2"}, {"private", is_private}}, via);
+      team.run(10s);
+      EXPECT_TRUE(team.slack.directory().at("CNEW1").members.contains("U2"));
+      EXPECT_EQ(team.slack.calls("conversations.invite"), 1U) << is_private << declared_by_lead;
+    }
+  }
 }
 
 TEST(ApiIncidents, ARetryChangesNothingOnAnyPeerOrSideOfAPartition) {

@@ -67,6 +67,14 @@ TEST(Onboarding, AFailedInvitationIsReportedToWhoeverMadeTheAppointment) {
                                                 HasSubstr("ura_max_channels"))));
 }
 
+TEST(Onboarding, TheDeclarerHearsIfTheFirstLeadCannotBeInvited) {
+  Team team;
+  team.ir("declare --new Checkout is down <@U9|gone>");
+  team.run(1min);
+  EXPECT_THAT(team.slack.directory().at(kNewChannel).members, Contains("U1"));
+  EXPECT_THAT(team.dms("U1"), Contains(HasSubstr("couldn't invite <@U9>")));
+}
+
 TEST(Onboarding, ThePlaceOfADeclarationAndTheNewChannelLinkToEachOther) {
   Team team;
   const std::string parent = team.slack.people().say(team.now(), "C1", "U2", "orders fail");
