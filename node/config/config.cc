@@ -142,6 +142,7 @@ class Loader {
     if (format != "text" && format != "json") log.fail("format", "expected text or json");
     config.log.format = format == "json" ? LogFormat::kJson : LogFormat::kText;
     config.log.file = files_.path(log.text_or("file", ""));
+    config.log.standard_output = log.flag_or("stdout", false);
     config.log.rotate_bytes =
         log.number_or("rotate_bytes", config.log.rotate_bytes, 4 << 10, std::uint64_t{1} << 40);
     config.log.rotate_files = log.number_or("rotate_files", config.log.rotate_files, 1, 1000);

@@ -80,6 +80,8 @@ void add_reloadable_keys(std::vector<ConfigKey>& keys) {
   add(
       "log.file", [](auto& c) -> auto& { return c.log.file; });
   add(
+      "log.stdout", [](auto& c) -> auto& { return c.log.standard_output; });
+  add(
       "log.rotate_bytes", [](auto& c) -> auto& { return c.log.rotate_bytes; });
   add(
       "log.rotate_files", [](auto& c) -> auto& { return c.log.rotate_files; });

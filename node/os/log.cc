@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <mutex>
 #include <utility>
+#include <vector>
 
 namespace node {
 namespace {
@@ -28,10 +29,16 @@ spdlog::level::level_enum level_of(Level level) {
   return spdlog::level::err;
 }
 
-spdlog::sink_ptr sink_of(const LogConfig& config) {
-  if (config.file.empty()) return std::make_shared<spdlog::sinks::stderr_sink_mt>();
-  return std::make_shared<spdlog::sinks::rotating_file_sink_mt>(config.file, config.rotate_bytes,
-                                                                config.rotate_files);
+// A sink that fails does not keep a line from the others.
+std::vector<spdlog::sink_ptr> sinks_of(const LogConfig& config) {
+  if (config.uses_standard_error()) return {std::make_shared<spdlog::sinks::stderr_sink_mt>()};
+  std::vector<spdlog::sink_ptr> sinks;
+  if (!config.file.empty()) {
+    sinks.push_back(std::make_shared<spdlog::sinks::rotating_file_sink_mt>(
+        config.file, config.rotate_bytes, config.rotate_files));
+  }
+  if (config.standard_output) sinks.push_back(std::make_shared<spdlog::sinks::stdout_sink_mt>());
+  return sinks;
 }
 
 std::unique_ptr<spdlog::formatter> formatter_for(LogFormat format) {
@@ -95,7 +102,7 @@ class Log::Spdlog {
 
   crdt::Result<void> open(const LogConfig& next) {
     try {
-      logger.sinks() = {sink_of(next)};
+      logger.sinks() = sinks_of(next);
     } catch (const spdlog::spdlog_ex& error) {
       return crdt::Error("cannot open the log: " + std::string(error.what()) +
                          "; set log.file to a path that this user can write");

@@ -1,4 +1,5 @@
-// The peer's log, written to standard error or to a file that rotates.
+// The peer's log, written to standard output, to a file that rotates, or to both. With neither, it
+// is written to standard error.
 //
 // A text line is "2026-11-20T23:24:13.120Z warning [uuid] text". A JSON line has the same fields.
 // Control characters are escaped, because the text may quote a request. A write that fails loses
@@ -21,10 +22,13 @@ enum class LogFormat { kText, kJson };
 struct LogConfig {
   Level level = Level::kInfo;
   LogFormat format = LogFormat::kText;
-  std::string file;                     // Empty for standard error.
+  std::string file;                     // Empty for no file.
   std::size_t rotate_bytes = 64 << 20;  // One file greps in well under a second.
   std::size_t rotate_files = 5;         // Then the oldest goes.
+  bool standard_output = false;         // In addition to the file.
   bool copied = false;                  // Enables Log::copy_to().
+
+  [[nodiscard]] bool uses_standard_error() const { return file.empty() && !standard_output; }
 
   bool operator==(const LogConfig&) const = default;
 };

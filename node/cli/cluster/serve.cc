@@ -36,6 +36,11 @@ void prepare_process() {
   raise_descriptor_limit();
 }
 
+bool logs_to_terminal(const LogConfig& log) {
+  if (log.standard_output) return ::isatty(kStdout) == 1;
+  return log.uses_standard_error() && ::isatty(STDERR_FILENO) == 1;
+}
+
 // Whoever started the node waits for this line: from here on all listeners answer.
 void say_listening(const ServeOptions& options, const std::string& addresses,
                    bool log_on_terminal) {
@@ -82,7 +87,7 @@ int serve(const ServeOptions& options) {
   const auto server = Server::open(*config, **log);
   if (!server) {
     const StartFailure& failure = server.error();
-    if (!config->log.file.empty()) (*log)->write(Level::kError, failure.error.message);
+    if (!config->log.uses_standard_error()) (*log)->write(Level::kError, failure.error.message);
     return failed(failure.error, failure.lasts ? kUnusable : kFailed);
   }
   const std::string addresses = "slack=" + (*server)->slack_address() +
@@ -90,8 +95,7 @@ int serve(const ServeOptions& options) {
                                 " peers=" + (*server)->peers_address();
   (*log)->write(Level::kInfo, "listening: " + config->replica.name + " of " +
                                   config->replica.gossip.cluster + ", " + addresses);
-  const bool shown = config->log.file.empty() && (*log)->writes(Level::kInfo);
-  say_listening(options, addresses, shown && ::isatty(STDERR_FILENO) == 1);
+  say_listening(options, addresses, (*log)->writes(Level::kInfo) && logs_to_terminal(config->log));
   try {
     (*server)->run();
   } catch (const std::exception& error) {

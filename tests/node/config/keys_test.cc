@@ -82,7 +82,8 @@ TEST_F(ConfigKeys, AdoptsEverySettingThatReloads) {
   const node::ConfigUpdate result = update(R"({
     "reply_hold_ms": 1, "drain_ms": 2, "slack": {"workspaces": ["T1"]},
     "limits": {"body_bytes": 5000, "connections": 3}, "store": {"disk_reserve_bytes": 4},
-    "log": {"level": "debug", "file": "log", "rotate_bytes": 6000, "rotate_files": 7},
+    "log": {"level": "debug", "file": "log", "rotate_bytes": 6000, "rotate_files": 7,
+            "stdout": true},
     "personas": {"queue_size": 8, "dead_letter_size": 9, "sweep_seconds": 10},
     "metrics": {"csv": false, "datastore_size": false}, "spool": {"max_bytes": 2000000}})");
   const node::Config& config = result.config;
@@ -97,8 +98,8 @@ TEST_F(ConfigKeys, AdoptsEverySettingThatReloads) {
   EXPECT_EQ(config.body_bytes_max, 5000U);
   EXPECT_EQ(config.connections_max, 3U);
   EXPECT_EQ(config.disk_reserve_bytes, 4U);
-  EXPECT_EQ(config.log,
-            (node::LogConfig{node::Level::kDebug, node::LogFormat::kText, path("log"), 6000, 7}));
+  EXPECT_EQ(config.log, (node::LogConfig{node::Level::kDebug, node::LogFormat::kText, path("log"),
+                                         6000, 7, true}));
   EXPECT_EQ(config.replica.app.personas.queue_size, 8U);
   EXPECT_EQ(config.replica.app.personas.dead_letter_size, 9U);
   EXPECT_EQ(config.replica.app.personas.sweep_every.count(), 10);

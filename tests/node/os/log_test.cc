@@ -39,6 +39,36 @@ TEST_F(LogTest, WritesTimeLevelAndTheRequestsUuid) {
                                    "....-..-..T..:..:..\\....Z info plain\n"));
 }
 
+TEST_F(LogTest, WritesToExactlyTheConfiguredPlaces) {
+  // Returns what one line adds to standard output and to standard error.
+  const auto streams = [&](const char* line) {
+    testing::internal::CaptureStdout();
+    testing::internal::CaptureStderr();
+    Log::open(config).value()->write(Level::kInfo, line);
+    return std::pair(testing::internal::GetCapturedStdout(),
+                     testing::internal::GetCapturedStderr());
+  };
+  config.standard_output = true;
+  const auto both = streams("both");
+  EXPECT_THAT(both, testing::Pair(testing::EndsWith(" info both\n"), ""));
+  EXPECT_EQ(text(), both.first);
+  config.standard_output = false;
+  EXPECT_THAT(streams("file"), testing::Pair("", ""));
+  EXPECT_THAT(text(), HasSubstr("info file"));
+  config.file.clear();
+  EXPECT_THAT(streams("default"), testing::Pair("", HasSubstr("info default")));
+  config.standard_output = true;
+  EXPECT_THAT(streams("output"), testing::Pair(HasSubstr("info output"), ""));
+}
+
+TEST_F(LogTest, AFullDiskDoesNotStopStandardOutput) {
+  auto log = *Log::open({.file = "/dev/full", .standard_output = true});
+  testing::internal::CaptureStdout();
+  log->write(Level::kInfo, "first");
+  log->write(Level::kInfo, "second");
+  EXPECT_THAT(testing::internal::GetCapturedStdout(), MatchesRegex(".* first\n.* second\n"));
+}
+
 TEST_F(LogTest, LeavesOutWhatIsBelowItsLevel) {
   config.level = Level::kWarning;
   auto log = *Log::open(config);
