@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <filesystem>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "crdt/repository/repository.h"
 #include "gossip/roster/entry.h"
+#include "node/config/files.h"
 #include "node/os/dir_lock.h"
 #include "node/os/system_facts.h"
 #include "node/os/text_file.h"
@@ -31,6 +33,20 @@ std::string served_marker(const Config& config) { return config.membership_file 
 bool has_served(const Config& config) {
   std::error_code unknown;
   return !config.membership_file.empty() && std::filesystem::exists(served_marker(config), unknown);
+}
+
+// `muster bootstrap peer` writes this file. It cannot tell a first start from a lost volume.
+bool is_bootstrapped(const Config& config) {
+  return !config.membership_file.empty() &&
+         !is_missing_file(config.membership_file + ".bootstrapped");
+}
+
+constexpr std::string_view kNewDirectory = "it started with a new data directory";
+
+// Returns why an empty store may not serve yet, or nothing if it may.
+std::string_view empty_store_reason(const Config& config) {
+  if (has_served(config)) return "its store was deleted, and it started with an empty one";
+  return is_bootstrapped(config) ? kNewDirectory : "";
 }
 
 // The journal is created after the data file, so a journal alone means that the file was deleted.
@@ -90,9 +106,7 @@ crdt::Result<void> update_catch_up_state(LocalStore& store, const Config& config
   repository.use(store.front->begin());
   const auto opened = repository.open();  // The Replica repairs a corrupt log.
   std::string why = repository.catching_up();
-  if (opened && repository.head() == 0 && has_served(config)) {
-    why = "its store was deleted, and it started with an empty one";
-  }
+  if (why.empty() && opened && repository.head() == 0) why = empty_store_reason(config);
   if (store.lmdb->copied()) why = "its data file is a copy of the one that it last used";
   if (config.accept_restored && !why.empty()) {
     log.write(Level::kWarning, "serving because of --accept-restored, although " + why);
@@ -107,7 +121,11 @@ crdt::Result<void> update_catch_up_state(LocalStore& store, const Config& config
                          " as a copy: " + marked.error().message);
     }
   }
-  if (!why.empty()) {
+  if (why == kNewDirectory) {
+    log.write(Level::kInfo,
+              "this peer has a new data directory; it is ready when it has synced with a ready "
+              "peer or, in a new cluster, with all initial peers");
+  } else if (!why.empty()) {
     log.write(Level::kWarning,
               "this peer is not ready until it has caught up with another peer, because " + why +
                   "; if no other copy exists, start it once with --accept-restored");

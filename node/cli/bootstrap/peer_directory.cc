@@ -98,9 +98,9 @@ crdt::Result<bool> prepare_peer_directory(const std::string& dir, const ClusterK
   if (!same_peer) return same_peer.error();
 
   const bool is_new = is_missing_file(dir + "/identity.key");
-  // The server refills an empty store from other peers if membership.served exists.
+  // The server refills an empty store from other peers if membership.bootstrapped exists.
   const std::array<std::pair<const char*, std::string>, 4> files{
-      {{"/membership.served", "An empty store is filled by other peers before this peer serves.\n"},
+      {{"/membership.bootstrapped", "This peer syncs an empty store before it serves.\n"},
        {"/membership", membership_text(starting_membership(keys, peer))},
        {"/cluster-secret", secret + "\n"},
        {"/identity.key", identity + "\n"}}};

@@ -1,8 +1,8 @@
 // Prepares a peer's directory from the bootstrap file, before every start of the peer.
 //
-// A new directory is marked as one whose store was lost, because a container cannot tell a first
-// start from a lost volume. The peer is therefore not ready until it has synced with a peer that
-// is ready or, at the cluster's first start, with all initial peers.
+// A container cannot tell a first start from a lost volume. A peer with a new directory is
+// therefore not ready until it has synced with a peer that is ready or, at the cluster's first
+// start, with all initial peers.
 #pragma once
 
 #include <string>

@@ -141,6 +141,26 @@ TEST_F(Bootstrap, PeersStartInAnyOrderAndLaterNeedNoOtherPeer) {
   EXPECT_THAT(command(1, "list"), testing::HasSubstr("Replace the disk"));
 }
 
+TEST_F(Bootstrap, OnlyAStoreThatWasDeletedIsLoggedAsDeleted) {
+  const auto log = [&](int peer) { return node::read_text_file(path(name(peer) + ".log"))->text; };
+  const auto unalarming = testing::Not(testing::ContainsRegex("was deleted|accept-restored"));
+  for (int starts = 0; starts < 2; ++starts) {
+    kill(0);
+    start(0);
+    EXPECT_THAT(log(0), testing::AllOf(testing::HasSubstr("new data directory"), unalarming));
+  }
+  for (const int peer : {1, 2}) start(peer);
+  ASSERT_TRUE(converges({0, 1, 2}));
+  kill(1);
+  start(1);
+  for (const int peer : {0, 1, 2}) EXPECT_THAT(log(peer), unalarming);
+
+  kill(2);
+  std::filesystem::remove_all(path(name(2) + "/store"));
+  start(2);
+  EXPECT_THAT(log(2), testing::HasSubstr("its store was deleted"));
+}
+
 TEST_F(Bootstrap, PeersThatLostTheirVolumesWaitForTheLastCopy) {
   ASSERT_TRUE(start_three());
   command(0, "add Replace the disk");
