@@ -51,6 +51,7 @@ pkg_check_modules(EDIT REQUIRED IMPORTED_TARGET libedit)
 pkg_check_modules(SECCOMP REQUIRED IMPORTED_TARGET libseccomp)
 pkg_check_modules(CODECS REQUIRED IMPORTED_TARGET
                   spng libturbojpeg libgif libwebp libwebpdemux libexif lcms2 stb)
+find_path(HEIF_INCLUDE_DIR libheif/heif.h REQUIRED)  # The picture worker loads it at run time.
 
 include_directories(${CMAKE_CURRENT_SOURCE_DIR})
 
@@ -119,9 +120,11 @@ muster_library(lmdb_store "${lmdb_sources}" replica PkgConfig::LMDB PkgConfig::S
 
 # Picture conversion, without I/O. Unlike node, it stays optimized under a sanitizer.
 muster_sources(codec_sources node/picture)
-list(FILTER codec_sources INCLUDE REGEX "/(canvas|convert|decode[a-z_]*|encode|transform)\\.cc$")
+list(FILTER codec_sources INCLUDE REGEX
+     "/(canvas|convert|decode[a-z_]*|encode|heif/[a-z_]*|transform)\\.cc$")
 muster_library(picture_codec "${codec_sources}" crdt)
 target_link_libraries(picture_codec PRIVATE PkgConfig::CODECS)
+target_include_directories(picture_codec SYSTEM PRIVATE ${HEIF_INCLUDE_DIR})
 
 set(completion ${CMAKE_SOURCE_DIR}/node/cli/program)
 muster_embed(completion_scripts node/cli/program bash=${completion}/bash.sh

@@ -32,6 +32,7 @@ zlib1g-dev: compression for libspng
 libturbojpeg0-dev: JPEG pictures
 libgif-dev: GIF pictures
 libwebp-dev: WebP pictures
+libheif-dev: HEIC and AVIF pictures
 libexif-dev: the orientation of photos
 liblcms2-dev: the color profiles of photos
 libstb-dev: resizes pictures

@@ -7,13 +7,15 @@ namespace node {
 
 crdt::Result<void> check_dimensions(std::size_t width, std::size_t height) {
   if (width == 0 || height == 0) return crdt::Error("the picture has no pixels");
-  const auto exceeds = [&](const std::string& limit) {
-    return crdt::Error("the picture is too large at " + std::to_string(width) + " by " +
-                       std::to_string(height) + " pixels; the limit is " + limit);
-  };
+  const auto exceeds = [&](const char* limit) { return oversized_picture(width, height, limit); };
   if (width > kPicturePixelsMax / height) return exceeds("64 megapixels");
   if (std::max(width, height) > kPictureSideMax) return exceeds("65,500 pixels per side");
   return {};
+}
+
+crdt::Error oversized_picture(std::size_t width, std::size_t height, const std::string& limit) {
+  return crdt::Error("the picture is too large at " + std::to_string(width) + " by " +
+                     std::to_string(height) + " pixels; the limit is " + limit);
 }
 
 SquareCanvas::SquareCanvas(std::size_t width, std::size_t height)

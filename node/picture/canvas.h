@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <string>
 #include <vector>
 
 #include "crdt/base/result.h"
@@ -26,6 +27,9 @@ using Rgba = std::array<std::uint8_t, 4>;
 
 // Decoders call this before they allocate memory for pixels.
 [[nodiscard]] crdt::Result<void> check_dimensions(std::size_t width, std::size_t height);
+
+[[nodiscard]] crdt::Error oversized_picture(std::size_t width, std::size_t height,
+                                            const std::string& limit);
 
 class SquareCanvas {
  public:

@@ -8,8 +8,8 @@
 
 namespace node {
 
-// Accepts PNG, JPEG, GIF and WebP. The result depends only on `file`, and converting a result again
-// returns it unchanged. An error is a reason to show to the user.
+// Accepts PNG, JPEG, GIF, WebP, HEIC and AVIF. The result depends only on `file`, and converting a
+// result again returns it unchanged. An error is a reason to show to the user.
 //
 // This can take seconds and hundreds of megabytes, so a peer uses PictureService instead.
 [[nodiscard]] crdt::Result<slack::Picture> convert_picture(std::string_view file);

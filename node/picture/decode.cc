@@ -1,12 +1,16 @@
 #include "node/picture/decode.h"
 
 #include <algorithm>
+#include <tuple>
 
+#include "node/picture/heif/heif_library.h"
 #include "slack/feature/picture.h"
 #include "slack/text/ascii.h"
 
 namespace node {
 namespace {
+
+constexpr const char* kPictureFormatNames = "PNG, JPEG, GIF, WebP, HEIC or AVIF";
 
 bool has_signature(std::string_view file, std::size_t offset, std::string_view signature) {
   return file.substr(std::min(offset, file.size())).starts_with(signature);
@@ -15,10 +19,8 @@ bool has_signature(std::string_view file, std::size_t offset, std::string_view s
 // Names the formats that people most often try.
 crdt::Error unsupported_picture(std::string_view file) {
   const auto convert = [](const std::string& format) {
-    return crdt::Error(format + " is not supported; save the picture as PNG, JPEG, GIF or WebP");
+    return crdt::Error(format + " is not supported; save the picture as " + kPictureFormatNames);
   };
-  if (has_signature(file, 4, "ftypavi")) return convert("AVIF");
-  if (has_signature(file, 4, "ftyphe") || has_signature(file, 4, "ftypmif")) return convert("HEIC");
   if (has_signature(file, 4, "ftyp")) return convert("video");
   if (file.starts_with("II*") || has_signature(file, 0, {"MM\0*", 4})) return convert("TIFF");
   if (file.starts_with("BM")) return convert("BMP");
@@ -29,7 +31,7 @@ crdt::Error unsupported_picture(std::string_view file) {
     return crdt::Error("this is an HTML page, not a picture; use a direct link to the picture");
   }
   if (contains("<svg")) return convert("SVG");
-  return crdt::Error("the file is not a PNG, JPEG, GIF or WebP picture");
+  return crdt::Error(std::string("the file is not a ") + kPictureFormatNames + " picture");
 }
 
 }  // namespace
@@ -41,7 +43,12 @@ crdt::Result<DecodedPicture> decode_picture(std::string_view file) {
   if (file.starts_with("\xff\xd8\xff")) return decode_jpeg(file);
   if (file.starts_with("GIF8")) return decode_gif(file);
   if (file.starts_with("RIFF") && has_signature(file, 8, "WEBP")) return decode_webp(file);
+  if (!heif_format(file).empty()) return decode_heif(file);
   return unsupported_picture(file);
+}
+
+void load_picture_decoder(std::string_view file) {
+  if (!heif_format(file).empty()) std::ignore = heif_library();  // decode_heif() reports a failure.
 }
 
 crdt::Error truncated_picture(const std::string& format) {

@@ -1,5 +1,6 @@
 #include "node/picture/worker.h"
 
+#include <sched.h>
 #include <seccomp.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
@@ -13,6 +14,7 @@
 
 #include "node/os/text_file.h"
 #include "node/picture/convert.h"
+#include "node/picture/decode.h"
 
 namespace node {
 namespace {
@@ -30,6 +32,19 @@ constexpr bool kSanitizedBuild = false;
 // Fails only if the process already has a stricter hard limit.
 void limit_resource(int resource, const rlimit& limit) { ::setrlimit(resource, &limit); }
 
+// The HEIC and AVIF decoders start threads, which share the filter and the limits of the process.
+void allow_threads(scmp_filter_ctx filter) {
+  for (const char* name : {"exit", "rseq", "rt_sigprocmask", "set_robust_list"}) {
+    ::seccomp_rule_add(filter, SCMP_ACT_ALLOW, ::seccomp_syscall_resolve_name(name), 0);
+  }
+  const scmp_arg_cmp as_thread{0, SCMP_CMP_MASKED_EQ, CLONE_THREAD, CLONE_THREAD};
+  ::seccomp_rule_add_array(filter, SCMP_ACT_ALLOW, SCMP_SYS(clone), 1, &as_thread);
+  // A filter cannot read the flags of clone3. This error makes glibc fall back to clone.
+  ::seccomp_rule_add(filter, SCMP_ACT_ERRNO(ENOSYS), SCMP_SYS(clone3), 0);
+  const scmp_arg_cmp for_a_stack{2, SCMP_CMP_MASKED_EQ, PROT_EXEC, 0};
+  ::seccomp_rule_add_array(filter, SCMP_ACT_ALLOW, SCMP_SYS(mprotect), 1, &for_a_stack);
+}
+
 // On a kernel without seccomp filters, only the resource limits apply.
 void allow_only_computation() {
   const scmp_filter_ctx filter = ::seccomp_init(SCMP_ACT_ERRNO(EPERM));
@@ -37,6 +52,7 @@ void allow_only_computation() {
                            "clock_gettime", "write", "exit_group"}) {
     ::seccomp_rule_add(filter, SCMP_ACT_ALLOW, ::seccomp_syscall_resolve_name(name), 0);
   }
+  allow_threads(filter);
   ::seccomp_load(filter);
   ::seccomp_release(filter);
 }
@@ -55,11 +71,12 @@ crdt::Result<std::string_view> map_standard_input() {
 crdt::Result<slack::Picture> convert_standard_input() {
   const auto file = map_standard_input();
   if (!file) return file.error();
+  load_picture_decoder(*file);
   confine_picture_worker();
   try {
     return convert_picture(*file);
   } catch (const std::bad_alloc&) {
-    return crdt::Error("the picture needs too much memory; use a smaller one");
+    return crdt::Error(kPictureNeedsTooMuchMemory);
   }
 }
 

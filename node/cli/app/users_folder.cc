@@ -59,7 +59,8 @@ std::vector<fs::path> copies_of_object(std::string key) {
 std::string first_picture_file(const fs::path& folder, const std::vector<fs::path>& candidates) {
   for (const fs::path& candidate : candidates) {
     for (const char* extension :
-         {"", ".png", ".jpg", ".jpeg", ".gif", ".webp", ".PNG", ".JPG", ".JPEG", ".GIF", ".WEBP"}) {
+         {"", ".png", ".jpg", ".jpeg", ".gif", ".webp", ".heic", ".heif", ".avif", ".PNG", ".JPG",
+          ".JPEG", ".GIF", ".WEBP", ".HEIC", ".HEIF", ".AVIF"}) {
       std::string path = (folder / candidate).string().append(extension);
       std::error_code error;
       // Reading an inaccessible file reports the real cause.

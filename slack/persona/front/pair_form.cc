@@ -77,10 +77,10 @@ json pair_form(const User& user, const std::string& emoji) {
       kit::input("name", "Display name", "Leave it empty to keep your own name.",
                  text_element(pair.name, kNameCharsMax)),
       kit::input("upload", pair.picture.hash.empty() ? "Picture" : "Replace the saved picture",
-                 "PNG, JPEG, GIF or WebP. It is cropped to a square.",
+                 "PNG, JPEG, GIF, WebP, HEIC or AVIF. It is cropped to a square.",
                  {{"type", "file_input"},
                   {"max_files", 1},
-                  {"filetypes", {"png", "jpg", "jpeg", "gif", "webp"}}}),
+                  {"filetypes", {"png", "jpg", "jpeg", "gif", "webp", "heic", "heif", "avif"}}}),
       kit::input("url", "Or a link to a picture", "", {{"type", "url_text_input"}}),
       kit::input("photo", "Or", "", {{"type", "checkboxes"}, {"options", choices}}),
   });

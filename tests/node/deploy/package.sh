@@ -33,6 +33,7 @@ version=$(dpkg-deb -f "$deb" Version)
 [ -x "$root/usr/bin/muster-bench" ] || fail "it lacks muster-bench"
 "$root/usr/bin/muster" demo --help >/dev/null || fail "muster demo does not run"
 [ -x "$root/usr/bin/muster-demo" ] || fail "it lacks muster-demo"
+dpkg-deb -f "$deb" Depends | grep -q libheif1 || fail "it does not depend on libheif1"
 files=$(mktemp -d)
 "$root/usr/bin/muster" init --name a --cluster c --dir "$files/a" >/dev/null || fail "no init"
 rm -r "$files"

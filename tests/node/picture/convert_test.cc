@@ -185,10 +185,10 @@ TEST_F(ConvertPicture, AcceptsExactlyTwentyMegabytes) {
 
 TEST_F(ConvertPicture, NamesTheReasonForARefusal) {
   EXPECT_THAT(outcome(""), HasSubstr("empty"));
-  EXPECT_THAT(outcome("....ftypheic"), HasSubstr("HEIC"));
+  EXPECT_THAT(outcome("II*..."), HasSubstr("TIFF"));
   EXPECT_THAT(outcome("<?xml version='1.0'?>\n<svg>"), HasSubstr("SVG"));
   EXPECT_THAT(outcome("\n<!DOCTYPE HTML><svg>"), HasSubstr("HTML page"));
-  EXPECT_THAT(outcome("hello"), HasSubstr("not a PNG, JPEG, GIF or WebP"));
+  EXPECT_THAT(outcome("hello"), HasSubstr("not a PNG, JPEG, GIF, WebP, HEIC or AVIF"));
   for (const std::string& file : tests::sample_pictures()) {
     EXPECT_THAT(outcome(file.substr(0, file.size() / 2)), HasSubstr("truncated"));
   }

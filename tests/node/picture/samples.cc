@@ -11,8 +11,10 @@
 
 #include "crdt/base/bytes.h"
 #include "crdt/base/check.h"
+#include "node/os/text_file.h"
 #include "node/picture/decode.h"
 #include "node/picture/encode.h"
+#include "tests/support/places.h"
 
 namespace tests {
 namespace {
@@ -179,6 +181,10 @@ std::string profile_swapping_red_and_blue() {
   cmsCloseProfile(profile);
   cmsFreeToneCurve(gamma);
   return bytes.substr(0, size);
+}
+
+std::string heif_sample(const std::string& name) {
+  return node::read_text_file(source_dir() + "/tests/fuzz/corpus/picture/" + name).value().text;
 }
 
 std::vector<std::string> sample_pictures() {

@@ -36,7 +36,10 @@ enum class JpegKind { kProgressive, kGray, kCmyk };
 [[nodiscard]] std::string orientation_exif(char orientation);  // Without the "Exif" prefix.
 [[nodiscard]] std::string profile_swapping_red_and_blue();
 
-// Small valid files of all formats.
+// Returns a file of tests/fuzz/corpus/picture. Debian 13 installs no HEIC encoder by default.
+[[nodiscard]] std::string heif_sample(const std::string& name);
+
+// Small valid files of all formats except HEIC and AVIF.
 [[nodiscard]] std::vector<std::string> sample_pictures();
 
 }  // namespace tests

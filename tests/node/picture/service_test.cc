@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
+#include <array>
 #include <fstream>
 #include <map>
 
@@ -12,9 +13,11 @@
 #include "node/picture/route.h"
 #include "tests/node/net/tls_server.h"
 #include "tests/node/picture/samples.h"
+#include "tests/support/case_count.h"
 #include "tests/support/loopback_server.h"
 #include "tests/support/places.h"
 #include "tests/support/process.h"
+#include "tests/support/seed.h"
 
 namespace {
 
@@ -25,6 +28,9 @@ using tests::LoopbackServer;
 class PictureServiceTest : public testing::Test {
  protected:
   using Origin = slack::PictureOrigin;
+
+  static constexpr std::array kHeifSamples{"tiles-rotated.heic", "tiles-rotated.avif", "alpha.heic",
+                                           "hlg.heic", "10-bit-mirrored.avif"};
 
   PictureServiceTest() {
     std::ofstream(folder.path() / "ca.pem") << tls.certificate();
@@ -114,6 +120,7 @@ TEST_F(PictureServiceTest, TheWorkerAgreesWithDirectConversion) {
   files.push_back(tests::with_jpeg_segment(
       node::encode_jpeg(tests::quadrants(32, 32)), '\xe2',
       std::string("ICC_PROFILE\0\1\1", 14) + tests::profile_swapping_red_and_blue()));
+  for (const char* name : kHeifSamples) files.push_back(tests::heif_sample(name));
   for (const std::string& file : files) submit(Origin::kUpload, file);
   for (std::size_t i = 0; i < files.size(); ++i) {
     EXPECT_EQ(wait_for(i + 1).error, "");
@@ -122,6 +129,20 @@ TEST_F(PictureServiceTest, TheWorkerAgreesWithDirectConversion) {
   EXPECT_EQ(fetch(Origin::kUpload, ""), "the file is empty");
   EXPECT_EQ(fetch(Origin::kUpload, png.substr(0, 50)), "the PNG file is truncated");
   EXPECT_EQ(service->under_way(), 0U);
+}
+
+// This uses the worker, because a fault of libheif may end only that process.
+TEST_F(PictureServiceTest, AMutatedHeifFileBecomesAPhotoOrAPermanentError) {
+  int accepted = 0;
+  for (int seed = 0; seed < tests::case_count(40, 2'000); ++seed) {
+    crdt::Rng rng(tests::seed_of(seed));
+    std::string file = tests::heif_sample(kHeifSamples[seed % kHeifSamples.size()]);
+    file[rng.below(file.size())] = static_cast<char>(rng.next());
+    const std::string result = fetch(Origin::kUpload, file);
+    EXPECT_THAT(result, testing::MatchesRegex("[RGBKW?]{4}|the [ -~]+")) << seed;
+    if (result.size() == 4) ++accepted;
+  }
+  EXPECT_GT(accepted, 5);
 }
 
 TEST_F(PictureServiceTest, FollowsRedirectsOverHttps) {
