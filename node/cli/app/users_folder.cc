@@ -1,6 +1,5 @@
 #include "node/cli/app/users_folder.h"
 
-#include <algorithm>
 #include <array>
 #include <iostream>
 #include <vector>
@@ -8,7 +7,7 @@
 #include "node/cli/app/persona_client.h"
 #include "node/os/named_file.h"
 #include "slack/feature/picture.h"
-#include "slack/text/ascii.h"
+#include "slack/persona/input/picture_paths.h"
 
 namespace node::cli {
 namespace {
@@ -34,33 +33,9 @@ crdt::Result<std::string> read_bounded(const std::string& path, std::size_t byte
   return read_bounded(*file->in, path, bytes_max);
 }
 
-// Returns the path of an s3:// link or of an AWS URL, and an empty string for other URLs.
-std::string s3_link_path(std::string_view url) {
-  const bool native = url.starts_with("s3://");
-  if (!native) url = url.substr(0, url.find_first_of("?#"));
-  const std::size_t slash = url.find('/', url.find("://") + 3);
-  if (slash == std::string_view::npos) return {};
-  if (!native && !url.substr(0, slash).ends_with(".amazonaws.com")) return {};
-  return std::string(url.substr(slash + 1));
-}
-
-// The folder may be a copy of any prefix of the bucket, so leading parts of the key are optional.
-// The file's own folder is not: different users may have files of the same name.
-std::vector<fs::path> copies_of_object(std::string key) {
-  std::vector<fs::path> paths;
-  while (!key.empty()) {
-    paths.push_back(fs::path(key).relative_path());
-    if (std::count(key.begin(), key.end(), '/') < 2) break;
-    key.erase(0, key.find('/') + 1);
-  }
-  return paths;
-}
-
-std::string first_picture_file(const fs::path& folder, const std::vector<fs::path>& candidates) {
-  for (const fs::path& candidate : candidates) {
-    for (const char* extension :
-         {"", ".png", ".jpg", ".jpeg", ".gif", ".webp", ".heic", ".heif", ".avif", ".PNG", ".JPG",
-          ".JPEG", ".GIF", ".WEBP", ".HEIC", ".HEIF", ".AVIF"}) {
+std::string first_picture_file(const fs::path& folder, const std::vector<std::string>& candidates) {
+  for (const std::string& candidate : candidates) {
+    for (const std::string_view extension : slack::persona::kPictureExtensions) {
       std::string path = (folder / candidate).string().append(extension);
       std::error_code error;
       // Reading an inaccessible file reports the real cause.
@@ -93,18 +68,10 @@ crdt::Result<UsersFolder> read_users_folder(const std::string& source) {
 
 crdt::Result<std::string> find_picture_file(const fs::path& folder, const std::string& user,
                                             const std::string& picture) {
-  std::string found;
-  if (!slack::persona::parse_picture_source(picture, slack::persona::Sources::kOperator)) {
-    std::string name = picture;
-    std::replace(name.begin(), name.end(), '\\', '/');
-    found = first_picture_file(
-        folder, {fs::path(user) / name, fs::path(slack::to_lower(user)) / name, name});
-    if (found.empty()) {
-      return crdt::Error("no file \"" + picture + "\" in " + (folder / user).string() + " or " +
-                         (folder.empty() ? "the current folder" : folder.string()));
-    }
-  } else if (picture.find("://") != std::string::npos) {
-    found = first_picture_file(folder, copies_of_object(s3_link_path(picture)));
+  std::string found = first_picture_file(folder, slack::persona::picture_paths(user, picture));
+  if (found.empty() && slack::persona::is_picture_file(picture)) {
+    return crdt::Error("no file \"" + picture + "\" in " + (folder / user).string() + " or " +
+                       (folder.empty() ? "the current folder" : folder.string()));
   }
   return {boost::system::in_place_value, std::move(found)};
 }

@@ -121,6 +121,7 @@ FormErrors submit_pair_form(const ViewSubmission& submission, User& user) {
   }
   user.pairs.erase(old_emoji);
   user.pairs[emoji] = pair;
+  if (emoji != old_emoji && is_custom_emoji(emoji)) user.emoji_checks[emoji] = {request};
   user.enroll();
   return {};
 }
