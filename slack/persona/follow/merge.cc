@@ -27,10 +27,9 @@ FollowedPair replace_pair(const WantedPair& wanted, const std::vector<FollowedPa
   return record;
 }
 
-// An empty `wanted` removes the pair. With `force`, edits are not kept. Returns whether the pair
-// changed.
+// An empty `wanted` removes the pair. Returns whether the pair changed.
 bool merge_pair(const std::string& emoji, const WantedPair& wanted, const std::string& request,
-                bool force, User& user) {
+                User& user) {
   std::vector<FollowedPair>& applied = user.followed[emoji];
   Pair& pair = user.pairs[emoji];
   const Pair old = pair;
@@ -42,7 +41,7 @@ bool merge_pair(const std::string& emoji, const WantedPair& wanted, const std::s
   });
   const bool removes =
       wanted.name.empty() && wanted.picture.url.empty() && wanted.picture.error.empty();
-  if (force || unedited || (known == applied.end() && !removes)) {
+  if (unedited || (known == applied.end() && !removes)) {
     applied = {replace_pair(wanted, applied, request, pair)};
   } else {
     applied = {removes ? FollowedPair{} : *known};
@@ -56,20 +55,18 @@ bool merge_pair(const std::string& emoji, const WantedPair& wanted, const std::s
 
 MergeResult merge_file(const FileMerge& merge, User& user) {
   const bool absent = user.mode == Mode::kAbsent;
-  const bool has_left = absent && user.listing == Listing::kListed && !merge.connected;
+  const bool has_left = absent && user.listing == Listing::kLeft && !merge.connected;
   if (user.mode == Mode::kDisconnecting || (has_left && merge.listed)) return {};
-  if (absent) user.followed.clear();
-  // Dropping a user may have deleted a part of what another peer applied at the same time.
-  const bool force = user.listing == Listing::kDropped;
+  if (absent) user.erase();
   MergeResult result;
   for (const auto& [emoji, applied] : user.followed) {
     if (merge.pairs.contains(emoji) || std::ranges::all_of(applied, is_removed)) continue;
-    result.changed += merge_pair(emoji, {}, merge.request, force, user) ? 1 : 0;
+    result.changed += merge_pair(emoji, {}, merge.request, user) ? 1 : 0;
   }
   for (const auto& [emoji, wanted] : merge.pairs) {
     if (user.pairs.size() >= kPairsMax && !user.pairs.contains(emoji)) {
       result.left_out.push_back(emoji);
-    } else if (merge_pair(emoji, wanted, merge.request, force, user)) {
+    } else if (merge_pair(emoji, wanted, merge.request, user)) {
       ++result.changed;
     }
   }
@@ -80,7 +77,7 @@ MergeResult merge_file(const FileMerge& merge, User& user) {
     user.listing = Listing::kDropped;
     // A user who has never consented has nothing to keep.
     if (!absent && user.pairs.empty() && !merge.connected && user.history.sightings.empty())
-      user.disconnect({merge.now});
+      user.disconnect({.time = merge.now, .dropped = true});
   }
   return result;
 }

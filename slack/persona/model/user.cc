@@ -150,7 +150,16 @@ void User::disconnect(Disconnection how) {
   mode = Mode::kDisconnecting;
   pairs.clear();
   refusals.clear();
-  followed.clear();
+  for (auto& [emoji, applied] : followed) applied = {FollowedPair{}};
+}
+
+void User::erase() {
+  const bool left =
+      listing == Listing::kListed && mode == Mode::kDisconnecting && !disconnection.dropped;
+  *this = {.claims = claims, .listing = left ? Listing::kLeft : listing, .followed = followed};
+  // The removals stay, because they explain what remains of a pair that a peer changes meanwhile.
+  for (auto& [emoji, applied] : followed) applied = {FollowedPair{}};
+  if (listing == Listing::kLeft) followed.clear();
 }
 
 void set_picture_source(Pair& pair, PictureImport source) {
@@ -203,6 +212,8 @@ void write_changes(const User& before, const User& after, crdt::Edit& edit) {
                            [&](const auto& path, auto, auto) { old_leaves.try_emplace(path); });
     }
   }
+  // A mode that read_user() infers from the pairs must outlast them.
+  if (after.pairs.empty() && edit.document().at("mode").empty()) old_leaves.erase("mode");
   for (auto& [path, value] : leaves_of(after)) {
     const auto old = old_leaves.extract(path);
     if (!old || old.mapped() != value) edit.write(path, std::move(value));

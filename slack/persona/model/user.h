@@ -23,8 +23,8 @@ inline constexpr std::string_view kUserKeyPrefix = "persona/";
 // The values of these enums are stored.
 enum class Mode { kAbsent = 0, kActive = 1, kPaused = 2, kDisconnecting = 3 };
 enum class Queue { kNone = 0, kRequest = 1, kDeadLetter = 2 };
-// Whether the followed users.json has the user.
-enum class Listing { kNever = 0, kListed = 1, kDropped = 2 };
+// Whether the followed users.json has the user. kLeft is a listed user who has disconnected.
+enum class Listing { kNever = 0, kListed = 1, kDropped = 2, kLeft = 3 };
 
 struct PictureRef {
   std::string hash;
@@ -94,8 +94,9 @@ struct QueuedRequest {
 struct Disconnection {
   crdt::WallTime time{};  // A consent after this time stays valid.
   bool anyway = false;    // Deletes the saved profile even if it cannot be restored.
+  bool dropped = false;   // Its cause is the user's removal from the followed users.json.
 
-  static auto fields(auto& self) { return std::tie(self.time, self.anyway); }
+  static auto fields(auto& self) { return std::tie(self.time, self.anyway, self.dropped); }
 };
 
 // A call that Slack refused. It is not repeated until one of the first three fields differs.
@@ -144,6 +145,8 @@ struct User {
   // Onboards the user if necessary, and cancels a disconnection.
   void enroll();
   void disconnect(Disconnection how);
+  // Ends a disconnection. The claims stay until their pictures are released.
+  void erase();
 };
 
 // Has the pair's picture fetched from `source`, unless it already came from there.

@@ -35,8 +35,7 @@ void Cleaner::advance(const Turn& turn, bool told) {
     return bench_.agenda.wake_after(turn.account, work::kRepairWait);
   }
   // For an absent user, this removes what another peer wrote during the disconnection.
-  bench_.store.update(turn.account,
-                      [](User& user) { user = {.claims = user.claims, .listing = user.listing}; });
+  bench_.store.update(turn.account, [](User& user) { user.erase(); });
   if (mode == Mode::kDisconnecting) bench_.context.log({}, "disconnected " + turn.account.name());
 }
 

@@ -23,7 +23,7 @@ FileMerge drawn_file_merge(crdt::Rng& rng, int request) {
 
 // As the Cleaner does.
 void finish_disconnection(User& user) {
-  if (user.mode == Mode::kDisconnecting) user = {.listing = user.listing};
+  if (user.mode == Mode::kDisconnecting) user.erase();
 }
 
 TEST(FollowMerge, ReachesTheFileAfterPeersAppliedDifferentVersions) {
@@ -61,8 +61,21 @@ TEST(FollowMerge, ReachesTheFileAfterPeersAppliedDifferentVersions) {
   }
 }
 
-TEST(FollowMerge, LeavesOutPairsBeyondTheLimit) {
+TEST(FollowMerge, RespectsADisconnectionThatAnOlderPeerStarted) {
+  FileMerge merge{true, {{":a:", {"A"}}}};
   User user;
+  merge_file(merge, user);
+  user.mode = Mode::kDisconnecting;  // Release 0.2.0 leaves `followed` as it is.
+  user.pairs.clear();
+  EXPECT_EQ(merge_file(merge, user).changed, 0U);
+  user.erase();
+  EXPECT_EQ(merge_file(merge, user).changed, 0U);
+  merge.connected = true;
+  EXPECT_EQ(merge_file(merge, user).changed, 1U);
+}
+
+TEST(FollowMerge, LeavesOutPairsBeyondTheLimit) {
+  User user{Mode::kActive};
   for (std::size_t i = 1; i < kPairsMax; ++i) user.pairs[std::to_string(i)].name = "own";
   const MergeResult result = merge_file({true, {{":a:", {"A"}}, {":b:", {"B"}}}}, user);
   EXPECT_EQ(result.changed, 1U);

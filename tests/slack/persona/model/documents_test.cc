@@ -24,6 +24,16 @@ TEST_F(PersonaDocuments, HalvesMergeAndTheLaterWriteOfOneHalfWins) {
   EXPECT_EQ(read_user(a.document).persona_for(":zzz:"), (Halves{"Asleep", ""}));
 }
 
+TEST_F(PersonaDocuments, AUserWhoAddedAPairDuringADisconnectionStaysAfterRemovingIt) {
+  a.change([](User& user) { user.enroll(); });
+  a.sync(b);
+  a.change([](User& user) { user.erase(); });
+  b.change([](User& user) { user.pairs = {{":fire:", {"Busy"}}}; });
+  a.sync(b);
+  a.change([](User& user) { user.pairs.clear(); });
+  EXPECT_EQ(read_user(a.document).mode, Mode::kActive);
+}
+
 TEST_F(PersonaDocuments, AnImportThatFinishesLateUndoesNoEditOrRemoval) {
   const Pair waiting{.incoming = PictureImport{PictureOrigin::kUser, "https://a.test/", "first"}};
   a.change([&](User& user) { user.pairs = {{":fire:", waiting}, {":zzz:", waiting}}; });
