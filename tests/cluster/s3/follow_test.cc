@@ -13,12 +13,7 @@ using testing::HasSubstr;
 
 void add_minio_settings(Deployment& cluster, const Minio& minio) {
   for (const std::size_t peer : Deployment::kPeers) {
-    node::replace_file(cluster.dir(peer) + "/s3-secret", Minio::kSecret).value();
-    cluster.merge_settings(peer, {{"s3",
-                                   {{"endpoint", minio.endpoint()},
-                                    {"access_key_id", Minio::kKeyId},
-                                    {"secret_access_key_file", "s3-secret"},
-                                    {"read_role_arn", "arn:aws:iam::123456789012:role/read"}}}});
+    cluster.merge_settings(peer, minio.settings(cluster.dir(peer)));
     cluster.kill(peer);
     cluster.start(peer);
   }

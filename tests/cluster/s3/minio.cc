@@ -80,6 +80,15 @@ std::string Minio::url(const std::string& key) const {
   return node::object_url({.endpoint = endpoint()}, {kBucket, key});
 }
 
+nlohmann::json Minio::settings(const std::string& peer_dir) const {
+  node::replace_file(peer_dir + "/s3-secret", kSecret).value();
+  return {{"s3",
+           {{"endpoint", endpoint()},
+            {"access_key_id", kKeyId},
+            {"secret_access_key_file", "s3-secret"},
+            {"read_role_arn", "arn:aws:iam::123456789012:role/read"}}}};
+}
+
 void Minio::put(const std::string& key, const std::string& body) const {
   call_minio({.method = "PUT", .url = url(key), .body = body});
 }

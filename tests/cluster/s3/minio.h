@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 
@@ -29,6 +30,9 @@ class Minio {
 
   // With the host "localhost", the endpoint also supports virtual-host style.
   [[nodiscard]] std::string endpoint(const std::string& host = "127.0.0.1") const;
+
+  // Writes the secret into a peer's folder, and returns the settings with which it reads this store.
+  [[nodiscard]] nlohmann::json settings(const std::string& peer_dir) const;
 
   void put(const std::string& key, const std::string& body) const;
   // The contents of the objects under `prefix`, by key.
