@@ -1,8 +1,8 @@
 // Pages the policies that alerts ask for.
 //
 // An alert joins a page of its policy that has a step to come. Otherwise it starts another. A page
-// stops when all of its alerts have ended. Alerts that are in maintenance share pages only with each
-// other.
+// stops when all of its alerts have ended. Alerts that are in maintenance share pages only with
+// each other.
 #pragma once
 
 #include <cstddef>

@@ -4,6 +4,7 @@
 
 #include <array>
 #include <regex>
+#include <set>
 
 #include "slack/text/base64.h"
 #include "slack/text/form.h"
@@ -18,7 +19,9 @@ void add_providers(slack::AppSettings& app) {
                 .pushover = {.url = "https://pushover.test", .secret = "pushover-token"},
                 .email = {.url = "smtp://mail.test", .from = "muster@example.com"},
                 .twilio = {"https://twilio.test", "AC1", "twilio-token", "+15005550006"},
-                .webhook = {.url = "https://hook.test/page"}};
+                .webhook = {.url = "https://hook.test/page"},
+                .pagerduty = {.url = "https://pagerduty.test/v2/enqueue"},
+                .routing_keys = {{"shop", std::string(32, 'a')}}};
 }
 
 json form_fields(const std::string& body) {
@@ -73,6 +76,25 @@ slack::HttpResult serve_twilio(Request& request) {
   const bool valid = fields.contains("From") && fields.contains(text ? "Body" : "Twiml") &&
                      !longer_than(fields, "Body", 1600) && !longer_than(fields, "Twiml", 4000);
   return {valid ? 201 : 400, {}, {}, R"({"status":"queued"})"};
+}
+
+slack::HttpResult serve_pagerduty(Request& request) {
+  const json& fields = request.fields = json::parse(request.call.body);
+  const bool triggers = fields["event_action"] == "trigger";
+  request.channel = triggers ? "pagerduty" : "withdrawal";
+  if (triggers) request.to = fields["routing_key"].get<std::string>().substr(0, 1);
+  const json payload = fields.value("payload", json::object());
+  const std::set<std::string> severities{"critical", "error", "warning", "info"};
+  const bool complete =
+      triggers
+          ? !payload.value("summary", "").empty() && !longer_than(payload, "summary", 1024) &&
+                payload.contains("source") && severities.contains(payload.value("severity", ""))
+          : fields["event_action"] == "resolve" && fields.contains("dedup_key");
+  if (!complete || fields.value("routing_key", "").size() != 32 ||
+      longer_than(fields, "dedup_key", 255)) {
+    return {400, {}, {}, R"({"status":"invalid event"})"};
+  }
+  return {202, {}, {}, json{{"status", "success"}, {"dedup_key", fields["dedup_key"]}}.dump()};
 }
 
 }  // namespace
@@ -132,6 +154,11 @@ slack::HttpResult Pager::serve(Request& request) const {
   if (call.url == "https://ntfy.test/") return serve_ntfy(request);
   if (call.url == "https://pushover.test/1/messages.json") return serve_pushover(request);
   if (call.url.starts_with("https://twilio.test/")) return serve_twilio(request);
+  if (call.url == "https://pagerduty.test/v2/enqueue") return serve_pagerduty(request);
+  if (call.url.starts_with("https://monitor.test/")) {
+    request.channel = "heartbeat";
+    return {200};
+  }
   if (call.mail) {
     request.channel = "email";
     request.to = call.mail->to;

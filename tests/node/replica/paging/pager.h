@@ -1,6 +1,7 @@
 // A team with every paging provider, in virtual time.
 //
-// The fake providers refuse what the documentation of ntfy, Pushover and Twilio says they refuse.
+// The fake providers refuse what the documentation of ntfy, Pushover, Twilio and PagerDuty says
+// they refuse.
 #pragma once
 
 #include <functional>

@@ -1,0 +1,124 @@
+// Heartbeats that Muster expects, and the one that it sends.
+#include "tests/node/replica/paging/pager.h"
+
+namespace tests::paging {
+namespace {
+
+const json kBackupHeartbeat = json::parse(
+    R"({"heartbeats": {"backup": {"every": "30s", "grace": "10s", "severity": "critical"}}})");
+
+json send_beat(Pager& team, std::size_t peer = 0, const json& body = {}) {
+  return team.write("POST", "/alerts/heartbeats/backup", body, {.peer = peer});
+}
+
+std::string heartbeat_state(Pager& team) {
+  return team.read("/heartbeats")["heartbeats"][0]["state"];
+}
+
+TEST(Heartbeats, EachSilenceRaisesOneAlertAndTheNextBeatResolvesIt) {
+  Pager team(kBackupHeartbeat);
+  EXPECT_EQ(heartbeat_state(team), "new");
+  for (std::size_t beat = 0; beat < 4; ++beat) {
+    send_beat(team, beat % 3);
+    team.wait(35s);
+  }
+  EXPECT_EQ(heartbeat_state(team), "ok");
+  EXPECT_THAT(team.incidents(), IsEmpty());
+  for (int silences = 1; silences <= 2; ++silences) {
+    team.wait(silences == 1 ? 10s : 45s);
+    EXPECT_EQ(heartbeat_state(team), "missing");
+    EXPECT_EQ(team.only().title, "The heartbeat backup is missing");
+    EXPECT_EQ(team.only().mentions("as firing"), silences);
+    EXPECT_THAT(team.received(), SizeIs(silences));
+    team.read("/alerts/heartbeats/backup", {.peer = 1});
+    team.wait(3s);
+    EXPECT_EQ(team.only().mentions("as resolved"), silences);
+  }
+}
+
+TEST(Heartbeats, OneThatNeverArrivesOpensOneIncidentUntilItHasComeBack) {
+  Pager team(kBackupHeartbeat);
+  team.wait(45s);
+  EXPECT_EQ(team.only().mentions("has never arrived"), 1);
+  team.command("resolve");
+  team.wait(2min);
+  EXPECT_TRUE(team.only().resolved);
+  send_beat(team);
+  team.wait(45s);
+  EXPECT_THAT(team.incidents(), SizeIs(2));
+}
+
+TEST(Heartbeats, TheEndOfAWatchdogAlertIsNoBeat) {
+  Pager team(kBackupHeartbeat);
+  EXPECT_EQ(send_beat(team, 0, {{"status", "firing"}})["counted"], true);
+  team.wait(30s);
+  EXPECT_EQ(send_beat(team, 0, {{"status", "resolved"}})["counted"], false);
+  team.wait(15s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+}
+
+TEST(Heartbeats, APeerThatIsCutOffAlertsAndSaysSo) {
+  Pager team(kBackupHeartbeat);
+  send_beat(team);
+  team.split_off(2);
+  for (int beat = 0; beat < 3; ++beat) {
+    send_beat(team);
+    team.wait(20s);
+  }
+  EXPECT_THAT(team.incidents(0), IsEmpty());
+  EXPECT_EQ(team.only(2).mentions("out of reach (2 of 3)"), 1);
+  send_beat(team);
+  team.cluster.heal();
+  team.wait(30s);
+  EXPECT_EQ(team.only(0).mentions("as resolved"), 1);
+}
+
+TEST(Heartbeats, SendersGetTimeAfterTheWholeClusterWasDown) {
+  Pager team(kBackupHeartbeat);
+  send_beat(team);
+  for (std::size_t peer = 0; peer < 3; ++peer) team.cluster.crash(peer);
+  team.cluster.pass(10min);
+  for (std::size_t peer = 0; peer < 3; ++peer) team.cluster.start(peer);
+  team.wait(30s);
+  EXPECT_THAT(team.incidents(), IsEmpty());
+  team.wait(30s);
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+}
+
+TEST(Heartbeats, AnEditKeepsTheAlertAndDeletingResolvesIt) {
+  Pager team(kBackupHeartbeat);
+  team.wait(45s);
+  team.apply({{"heartbeats", {{"backup", {{"every", "1h"}}}}}});
+  team.wait(5s);
+  EXPECT_EQ(team.only().mentions("as resolved"), 0);
+  team.apply({{"heartbeats", {{"backup", nullptr}}}});
+  team.wait(5s);
+  EXPECT_EQ(team.only().mentions("as resolved"), 1);
+  const api::Answer answer = team.call("POST", "/alerts/heartbeats/backup");
+  EXPECT_EQ(answer.status, 404);
+  EXPECT_THAT(team.finding("refused-alerts"), HasSubstr("there is no heartbeat"));
+}
+
+TEST(Heartbeats, EveryWorkingPeerSendsItsOwnAndKeepsTheUrlOutOfTheLog) {
+  Pager team(json::object(), [](slack::AppSettings& app) {
+    app.heartbeat = {"https://monitor.test/secret", 20s};
+  });
+  const auto accepted_from = [&](std::size_t peer) {
+    return std::ranges::count_if(
+        team.requests, [&](const Request& one) { return one.peer == peer && one.accepted; });
+  };
+  team.requests.clear();
+  team.cluster.crash(2);
+  team.wait(1min);
+  EXPECT_EQ(accepted_from(0), 3);
+  EXPECT_EQ(accepted_from(1), 3);
+  EXPECT_EQ(accepted_from(2), 0);
+  team.fault = [](const Request&) { return slack::HttpResult{500}; };
+  team.wait(1min);
+  EXPECT_THAT(team.cluster.notices(0),
+              Contains(HasSubstr("could not send the heartbeat: HTTP 500")).Times(1));
+  EXPECT_THAT(team.cluster.notices(0), Not(Contains(HasSubstr("test/secret"))));
+}
+
+}  // namespace
+}  // namespace tests::paging
