@@ -5,6 +5,7 @@ info:
   description: >-
     Every peer serves this API on its admin listener. Text is plain, except in a postmortem's
     sections. Responses may gain members. `x-roles` lists the roles that may use an operation.
+    The routes under `/v2/` follow the APIs of PagerDuty and Opsgenie, and are not described here.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - url: /api/v1
@@ -458,7 +459,7 @@ paths:
       responses:
         '201':
           description: It wins over the earlier overrides.
-          content: {application/json: {schema: {$ref: '#/components/schemas/OverrideId'}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /schedules/{name}/overrides/{id}:
@@ -472,7 +473,7 @@ paths:
       responses:
         '200':
           description: It has ended.
-          content: {application/json: {schema: {$ref: '#/components/schemas/OverrideId'}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /policies:
@@ -484,6 +485,57 @@ paths:
         '200':
           description: The policies.
           content: {application/json: {schema: {$ref: '#/components/schemas/Policies'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /maintenance:
+    get:
+      operationId: listMaintenance
+      summary: List the maintenance windows that have not ended
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: The windows, by their start.
+          content: {application/json: {schema: {$ref: '#/components/schemas/MaintenanceWindows'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    post:
+      operationId: startMaintenance
+      summary: Hold the pages of matching alerts
+      description: A Slack user must be in the section `people`.
+      x-roles: [responder, operator]
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: '#/components/schemas/NewMaintenanceWindow'}}}
+      responses:
+        '201':
+          description: The window.
+          content: {application/json: {schema: {$ref: '#/components/schemas/MaintenanceWindow'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /maintenance/{id}:
+    delete:
+      operationId: endMaintenance
+      summary: End or cancel a maintenance window
+      x-roles: [responder, operator]
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+      responses:
+        '200':
+          description: It has ended.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Id'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /heartbeats:
+    get:
+      operationId: listHeartbeats
+      summary: List the declared heartbeats
+      x-roles: [reader, responder, operator]
+      responses:
+        '200':
+          description: The heartbeats, by name.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Heartbeats'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
   /on-call/warnings:
@@ -568,6 +620,7 @@ paths:
       operationId: deliverAlertmanager
       summary: Deliver an Alertmanager notification
       x-roles: [alerts, operator]
+      security: [{token: []}, {basic: []}, {query: []}, {session: []}]
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/AlertGroup'}}}
@@ -582,6 +635,7 @@ paths:
       operationId: deliverGrafana
       summary: Deliver a Grafana notification
       x-roles: [alerts, operator]
+      security: [{token: []}, {basic: []}, {query: []}, {session: []}]
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/AlertGroup'}}}
@@ -595,6 +649,7 @@ paths:
       operationId: putGrafana
       summary: The same as POST
       x-roles: [alerts, operator]
+      security: [{token: []}, {basic: []}, {query: []}, {session: []}]
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/AlertGroup'}}}
@@ -604,17 +659,81 @@ paths:
           content: {application/json: {schema: {$ref: '#/components/schemas/AlertResult'}}}
         4XX: {$ref: '#/components/responses/Error'}
         '503': {$ref: '#/components/responses/Error'}
+  /alerts/{source}:
+    post:
+      operationId: deliverAlert
+      summary: Deliver one alert as generic JSON, or in the format of a named source
+      x-roles: [alerts, operator]
+      security: [{token: []}, {basic: []}, {query: []}, {session: []}]
+      parameters:
+        - name: source
+          in: path
+          required: true
+          description: >-
+            `generic`, `uptime-kuma`, `zabbix`, `sentry`, `cloudwatch`, `pagerduty`, `opsgenie`, or
+            a name in the section `sources`.
+          schema: {type: string}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              anyOf:
+                - $ref: '#/components/schemas/GenericAlert'
+                - $ref: '#/components/schemas/SourceBody'
+      responses:
+        '200':
+          description: What the delivery led to.
+          content: {application/json: {schema: {$ref: '#/components/schemas/AlertResult'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+  /alerts/heartbeats/{name}:
+    parameters:
+      - {name: name, in: path, required: true, schema: {type: string}}
+    post:
+      operationId: sendHeartbeat
+      summary: Send a heartbeat
+      x-roles: [alerts, operator]
+      security: [{token: []}, {basic: []}, {query: []}, {session: []}]
+      requestBody:
+        description: Any body counts, except a JSON object whose `status` is `resolved`.
+        content: {application/json: {schema: {type: object}}}
+      responses:
+        '200':
+          description: Whether it counted.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Beat'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
+    get:
+      operationId: getHeartbeat
+      summary: The same as POST
+      x-roles: [alerts, operator]
+      security: [{token: []}, {basic: []}, {query: []}, {session: []}]
+      responses:
+        '200':
+          description: Whether it counted.
+          content: {application/json: {schema: {$ref: '#/components/schemas/Beat'}}}
+        4XX: {$ref: '#/components/responses/Error'}
+        '503': {$ref: '#/components/responses/Error'}
   /alert-rules/test:
     post:
       operationId: testAlertRules
       summary: Show what a delivery would do, and store nothing
       x-roles: [operator]
       parameters:
-        - {name: source, in: query, schema: {enum: [alertmanager, grafana]}}
+        - name: source
+          in: query
+          description: '`alertmanager`, `grafana`, or a source of `/alerts/{source}`.'
+          schema: {type: string, default: alertmanager}
         - {name: token, in: query, description: The name of the sender's token., schema: {type: string}}
       requestBody:
         required: true
-        content: {application/json: {schema: {$ref: '#/components/schemas/AlertTest'}}}
+        content:
+          application/json:
+            schema:
+              anyOf:
+                - $ref: '#/components/schemas/AlertTest'
+                - $ref: '#/components/schemas/SourceBody'
       responses:
         '200':
           description: What the delivery would lead to.
@@ -630,7 +749,9 @@ paths:
         - name: section
           in: query
           required: true
-          schema: {enum: [settings, playbooks, reviews, alerts, models, people, schedules, policies]}
+          schema:
+            enum: [settings, playbooks, reviews, alerts, sources, heartbeats, models, people,
+                   schedules, policies]
       responses:
         '200':
           description: The stored section.
@@ -941,6 +1062,8 @@ paths:
 components:
   securitySchemes:
     token: {type: http, scheme: bearer}
+    basic: {type: http, scheme: basic, description: The password is a token with the role `alerts`.}
+    query: {type: apiKey, in: query, name: token, description: A token with the role `alerts`.}
     session:
       description: A request other than GET also needs the header X-Muster-CSRF.
       type: apiKey
@@ -1112,7 +1235,9 @@ components:
       required: [id, state, policy, started_at, started_by, people, acknowledgements]
       properties:
         id: {type: string}
-        state: {enum: [escalating, unanswered, acknowledged, stopped]}
+        state:
+          description: '`held` means that a maintenance window covers all of its firing alerts.'
+          enum: [escalating, unanswered, held, acknowledged, stopped]
         policy: {type: [string, 'null'], description: A policy or a schedule. Null for a person.}
         started_at: {type: string, format: date-time}
         started_by: {$ref: '#/components/schemas/Person'}
@@ -1521,7 +1646,7 @@ components:
         start: {type: string, description: The default is now. It is never in the past.}
         end: {type: string}
         replaces: {type: string, description: It applies only while this person would be on call.}
-    OverrideId:
+    Id:
       type: object
       required: [id]
       properties:
@@ -1543,12 +1668,68 @@ components:
                   type: object
                   required: [people, schedules, wait]
                   properties:
-                    people: {type: array, items: {type: string}}
+                    people:
+                      description: User ids, and `@pagerduty/` with the name of a service.
+                      type: array
+                      items: {type: string}
                     schedules: {type: array, items: {type: string}}
                     wait: {type: string}
               repeat: {type: integer}
               ack_timeout: {type: [string, 'null']}
         names: {$ref: '#/components/schemas/Names'}
+    NewMaintenanceWindow:
+      description: It needs either `duration` or `end`, and lasts at most seven days.
+      type: object
+      required: [match]
+      properties:
+        match:
+          description: A pattern or a list of alternatives for each label. Empty for all alerts.
+          type: object
+          additionalProperties: {type: [string, array], items: {type: string}}
+        start: {type: string, format: date-time, description: The default is now.}
+        duration: {type: string, examples: [2h]}
+        end: {type: string, format: date-time}
+        comment: {type: string, maxLength: 500}
+    MaintenanceWindow:
+      type: object
+      required: [id, start, end, active, match, scope, comment, by]
+      properties:
+        id: {type: string}
+        start: {type: string, format: date-time}
+        end: {type: string, format: date-time}
+        active: {type: boolean}
+        match: {type: object, additionalProperties: {type: array, items: {type: string}}}
+        scope: {type: string, description: '`match` in words.'}
+        comment: {type: string}
+        by: {$ref: '#/components/schemas/Person'}
+    MaintenanceWindows:
+      type: object
+      required: [windows, may_change]
+      properties:
+        windows: {type: array, items: {$ref: '#/components/schemas/MaintenanceWindow'}}
+        may_change: {type: boolean}
+    Heartbeats:
+      type: object
+      required: [heartbeats]
+      properties:
+        heartbeats:
+          type: array
+          items:
+            type: object
+            required: [name, state, every, grace, last_at, due_at]
+            properties:
+              name: {type: string}
+              state: {enum: [new, ok, missing]}
+              every: {type: string}
+              grace: {type: string}
+              last_at: {type: [string, 'null'], format: date-time}
+              due_at: {type: string, format: date-time, description: When it counts as missing.}
+    Beat:
+      type: object
+      required: [heartbeat, counted]
+      properties:
+        heartbeat: {type: string}
+        counted: {type: boolean}
     OnCallWarnings:
       type: object
       required: [warnings]
@@ -1595,6 +1776,19 @@ components:
       properties:
         groupKey: {type: string}
         alerts: {type: array, items: {type: object}}
+    GenericAlert:
+      type: object
+      properties:
+        title: {type: string, description: 'Required, except to resolve by `key`.'}
+        key: {type: string, description: By default the title and the labels identify the alert.}
+        status: {enum: [firing, resolved], default: firing}
+        severity: {type: string}
+        description: {type: string}
+        url: {type: string}
+        labels: {type: object, additionalProperties: {type: [string, number, boolean]}}
+    SourceBody:
+      description: What the named source sends.
+      type: object
     AlertTest:
       allOf: [{$ref: '#/components/schemas/AlertGroup'}]
       type: object
@@ -1608,6 +1802,7 @@ components:
       properties:
         action: {type: string}
         incident: {type: [string, 'null']}
+        key: {type: string, description: The alert's key. Absent for Alertmanager and Grafana.}
     AlertPlan:
       type: object
       required: [action, incident, alerts]
@@ -1618,11 +1813,12 @@ components:
           type: array
           items:
             type: object
-            required: [name, status, rule, ignore, severity, lead, roles, playbook, private,
-                       workspace]
+            required: [name, status, labels, rule, ignore, severity, lead, roles, playbook,
+                       private, workspace]
             properties:
               name: {type: string}
               status: {enum: [firing, resolved]}
+              labels: {type: object, additionalProperties: {type: string}}
               rule: {type: [integer, 'null'], description: The index of the rule that matches.}
               ignore: {type: boolean}
               severity: {type: [string, 'null'], description: Its label.}
@@ -1695,6 +1891,9 @@ components:
       properties:
         name: {type: string, maxLength: 64}
         role: {$ref: '#/components/schemas/TokenRole'}
+        routing_key:
+          description: Creates a key of 32 characters for PagerDuty's senders. Only for `alerts`.
+          type: boolean
     GrantedToken:
       allOf: [{$ref: '#/components/schemas/NewToken'}]
       type: object

@@ -75,7 +75,18 @@ const std::map<std::string, std::string> kRouteRoles = {
     {"POST /api/v1/alerts/alertmanager", "ao"},
     {"POST /api/v1/alerts/grafana", "ao"},
     {"PUT /api/v1/alerts/grafana", "ao"},
+    {"POST /api/v1/alerts/{}", "ao"},
+    {"GET /api/v1/alerts/heartbeats/{}", "ao"},
+    {"POST /api/v1/alerts/heartbeats/{}", "ao"},
+    {"POST /v2/enqueue", "ao"},
+    {"POST /v2/alerts", "ao"},
+    {"POST /v2/alerts/{}/close", "ao"},
+    {"POST /v2/alerts/{}/acknowledge", "ao"},
     {"POST /api/v1/alert-rules/test", "o"},
+    {"GET /api/v1/heartbeats", "rso"},
+    {"GET /api/v1/maintenance", "rso"},
+    {"POST /api/v1/maintenance", "so"},
+    {"DELETE /api/v1/maintenance/{}", "so"},
     {"GET /paging/ack", "-rsao"},
     {"POST /paging/ack", "-rsao"},
     {"GET /paging/sign-in", "-rsao"},
@@ -389,6 +400,54 @@ TEST(ApiConsole, AnAlertSourceOpensAnIncidentThatRespondersSee) {
   const std::string channel =
       team.read("/incidents/" + first["incident"].get<std::string>())["channel"]["id"];
   EXPECT_THAT(team.posts("notice", channel), testing::Contains(HasSubstr("🔔")));
+}
+
+TEST(ApiConsole, ARoutingKeyDeliversAlertsAndHeartbeats) {
+  ApiTeam team;
+  team.write("POST", "/configuration", json::parse(R"({
+    "sources": {"pinger": {"title": "${name} is down", "labels": {"team": "${owner}"}}},
+    "heartbeats": {"backup": {"every": "1h"}}})"));
+  json grant = {{"name", "monitor"}, {"role", "reader"}, {"routing_key", true}};
+  EXPECT_EQ(team.call("POST", "/tokens", grant).status, 400);
+  grant["role"] = "alerts";
+  const std::string key = team.write("POST", "/tokens", grant)["token"];
+  EXPECT_EQ(key.size(), 32);
+  const Via sender{"Bearer " + key};
+
+  const json body = {{"name", "Shop"}, {"owner", "web"}};
+  json plan = team.write("POST", "/alert-rules/test?source=pinger", body);
+  EXPECT_EQ(plan["alerts"][0]["labels"]["team"], "web");
+  EXPECT_EQ(team.write("POST", "/alerts/pinger", body, sender)["action"], "opened");
+  const json generic = {{"title", "Disk full"}, {"key", "disk"}};
+  EXPECT_EQ(team.write("POST", "/alerts/generic?token=" + key, generic, {""})["key"], "disk");
+  EXPECT_THAT(team.titles(), UnorderedElementsAre("Shop is down", "Disk full"));
+
+  const std::string beat = "/alerts/heartbeats/backup";
+  EXPECT_EQ(team.write("POST", beat, {{"status", "resolved"}}, sender)["counted"], false);
+  EXPECT_EQ(team.read("/heartbeats", {kReader})["heartbeats"][0]["state"], "new");
+  EXPECT_EQ(team.read(beat, sender)["counted"], true);
+  EXPECT_EQ(team.read("/heartbeats", {kReader})["heartbeats"][0]["state"], "ok");
+}
+
+TEST(ApiAccess, OnlyPeopleWhoAreSetUpForOnCallChangeMaintenanceWindows) {
+  ApiTeam team;
+  team.write("POST", "/configuration", json::parse(R"({"people": {"U1": {"contacts": []}}})"));
+  const Via ann{team.sign_in_from_slack("U1")};
+  const Via bob{team.sign_in_from_slack("U2")};
+  const Via guest{team.sign_in_from_slack("U4")};
+  const json window = {{"match", {{"env", "staging"}}}, {"duration", "2h"}, {"comment", "Kernel"}};
+  EXPECT_EQ(team.call("POST", "/maintenance", window, bob).status, 403);
+  const std::string id = team.write("POST", "/maintenance", window, ann)["id"];
+  EXPECT_EQ(team.call("DELETE", "/maintenance/" + id, {}, bob).status, 403);
+  json listed = team.read("/maintenance", bob);
+  EXPECT_EQ(listed["may_change"], false);
+  EXPECT_EQ(listed["windows"][0]["by"]["name"], "Ann");
+  EXPECT_EQ(team.read("/maintenance", ann)["may_change"], true);
+  for (const char* path : {"/maintenance", "/heartbeats"}) {
+    EXPECT_EQ(team.call("GET", path, {}, guest).status, 403) << path;
+  }
+  team.write("DELETE", "/maintenance/" + id, {}, ann);
+  EXPECT_THAT(team.read("/maintenance", bob)["windows"], IsEmpty());
 }
 
 }  // namespace
