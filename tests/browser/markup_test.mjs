@@ -18,6 +18,8 @@ async function writeMarkupEverywhere() {
     settings: { severities: [{ name: "1", label: "<b>one</b>" }] },
     playbooks: { marked: { tasks: [marked("preset")] } },
     alerts: { rules: [{ match: { team: TAG }, playbook: "marked" }] },
+    sources: { marked: { title: TAG } },
+    heartbeats: { marked: { every: "1d", title: TAG, labels: { team: TAG } } },
     models: {
       daily: {
         description: marked("model"),
@@ -28,6 +30,8 @@ async function writeMarkupEverywhere() {
       total: { events: "*", aggregate: ["count", "max(since_declared)"] },
     },
   });
+  const window = { match: { host: TAG }, duration: "1h", comment: marked("comment") };
+  await demo.api(1, "POST", "/maintenance", window);
   await demo.admin(1, "POST", "/onboard?team=T0MUSTER", {
     users: { U0BOB: { ":pizza:": { name: `persona ${TAG}` } } },
   });
@@ -157,9 +161,12 @@ test("postmortem", async () => {
 for (const [path, text] of [
   ["/incidents?q=note%20onerror=alert(1)", `note ${TAG}`],
   ["/tasks", `task ${TAG}`],
+  ["/on-call", marked("comment")],
   ["/settings/severities", "The most severe comes first."],
   ["/settings/playbooks", "Runs by itself at"],
   ["/settings/alerts", "Labels to match"],
+  ["/settings/sources", "/api/v1/alerts/marked"],
+  ["/settings/heartbeats", "/api/v1/alerts/heartbeats/marked"],
   ["/settings/reviews", "<b>one</b>"],
   ["/settings/tokens", "No token has been granted."],
 ]) {

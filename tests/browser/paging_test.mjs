@@ -175,3 +175,42 @@ test("a responder on a phone sets a contact, takes a shift and acknowledges", as
   await tab.sees("acknowledged the page");
   assert.deepEqual(world.problems, []);
 });
+
+test("a responder on a phone holds pages for maintenance, and sees the heartbeats", async () => {
+  await demo.admin(2, "POST", "/apply?wait=all", {
+    policies: { staging: { steps: [{ notify: [{ person: "U0LEE" }, { pagerduty: "shop" }] }] } },
+    alerts: { rules: [{ match: { env: "staging" }, page: "staging" }] },
+    heartbeats: { backup: { every: "1d" }, cron: { every: "1s", grace: "0s" } },
+  });
+  await demo.api(2, "POST", "/alerts/heartbeats/backup");
+  const tab = await world.openAsUser("lee", 2, { viewport: { width: 390, height: 800 } });
+  await tab.go("/on-call");
+  await tab.sees("and the PagerDuty service shop", "Escalation policies");
+  await tab.press("Add a window");
+  await tab.fill("Labels to match", " ");
+  await tab.press("Hold pages");
+  await tab.sees("Enter a label");
+  await tab.fill("Labels to match", "env=staging");
+  assert.deepEqual(await tab.accessibilityFindings(), []);
+  await tab.press("Hold pages");
+  await tab.sees("It covers alerts with env=staging until");
+
+  const alert = { title: "Staging is down", labels: { env: "staging" } };
+  const path = `/incidents/${(await demo.api(2, "POST", "/alerts/generic", alert)).incident}`;
+  await tab.go(path);
+  await tab.sees("Maintenance is holding the page.");
+  assert.equal(await tab.role("button", "Acknowledge").count(), 0);
+  assert.deepEqual(await tab.accessibilityFindings(), []);
+
+  await tab.role("link", "window").click();
+  await tab.sees(/^cron.*never arrived.*Missing.*backup.*Last arrived.*OK$/s, "Heartbeats");
+  assert.deepEqual(await tab.accessibilityFindings(), []);
+  await tab.press("Show");
+  assert.equal(await tab.page.locator(":focus").getAttribute("aria-label"), "Maintenance");
+  await tab.press("End the window for alerts with env=staging");
+  await tab.press("End it");
+  await tab.seesNo("Maintenance is holding pages.");
+  await tab.go(path);
+  await tab.sees(/Notified so far: .*lee/i);
+  assert.deepEqual(world.problems, []);
+});

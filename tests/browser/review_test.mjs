@@ -159,6 +159,44 @@ test("alert rules are tried before they are saved, and keep what the form lacks"
   assert.deepEqual(await stored("alerts"), alerts);
 });
 
+test("a source is declared and tried on a body", async () => {
+  await operator.role("link", "Sources").click();
+  await operator.press("Add a source");
+  await operator.fill("Name", "Pinger");
+  const example = await operator.role("textbox", "Mapping").inputValue();
+  await operator.fill("Mapping", "[]");
+  await operator.press("Save");
+  await operator.sees("Pinger: expected a JSON object");
+  await operator.fill("Mapping", example);
+  await operator.press("Save");
+  await operator.sees("Sources saved.");
+  assert.deepEqual(await stored("sources"), { pinger: JSON.parse(example) });
+  const tryBody = async (body) => {
+    await operator.fill("The body that it sends", JSON.stringify(body));
+    await operator.press("Try this alert");
+  };
+  await tryBody({ check: { id: 1, name: "Shop" }, state: "DOWN" });
+  await operator.sees(/Shop is down.*integration=pinger/s, "Dry run");
+  await tryBody({ check: { id: 1 }, state: "up" });
+  await operator.sees("This would resolve or acknowledge an alert.");
+  await tryBody({ state: "down" });
+  await operator.sees("Title: is missing");
+});
+
+test("a heartbeat is edited, and keeps what the form lacks", async () => {
+  const backup = { every: "1d", url: "https://example.com/backup", labels: { team: "db" } };
+  await demo.admin(1, "POST", "/apply", { heartbeats: { backup } });
+  await operator.role("link", "Heartbeats").click();
+  await operator.sees("/api/v1/alerts/heartbeats/backup");
+  await operator.fill("Grace", "soon");
+  await operator.press("Save");
+  await operator.sees("Backup, grace: expected a duration");
+  await operator.fill("Grace", "2h");
+  await operator.press("Save");
+  await operator.sees("Heartbeats saved.");
+  assert.deepEqual(await stored("heartbeats"), { backup: { ...backup, grace: "2h" } });
+});
+
 test("reminders are turned off", async () => {
   await operator.role("link", "Reviews").click();
   await operator.page.getByRole("spinbutton").fill("0");
@@ -168,11 +206,23 @@ test("reminders are turned off", async () => {
   assert.deepEqual(await stored("reviews"), { postmortem_days: 0, weekly_follow_ups: false });
 });
 
-test("a token is created and revoked", async () => {
+test("a routing key is created", async () => {
   await operator.role("link", "Tokens").click();
+  await operator.fill("Name", "monitor");
+  await operator.role("checkbox", /routing key/).click();
+  await operator.press("Create token");
+  const routing_key = await operator.page.locator(".secret").innerText();
+  assert.equal(routing_key.length, 32);
+  const body = JSON.stringify({ routing_key, event_action: "resolve", dedup_key: "none" });
+  assert.equal((await fetch(`${demo.url(1)}/v2/enqueue`, { method: "POST", body })).status, 202);
+  await operator.role("button", "Revoke monitor").waitFor();
+});
+
+test("a token is created and revoked", async () => {
   await operator.fill("Name", "reports");
   await operator.page.getByLabel("Role").selectOption("reader");
   await operator.press("Create token");
+  await operator.role("button", "Revoke reports").waitFor();
   const headers = { Authorization: `Bearer ${await operator.page.locator(".secret").innerText()}` };
   const status = async () => (await fetch(`${demo.url(1)}/status`, { headers })).status;
   assert.equal(await status(), 200);

@@ -117,7 +117,7 @@ export type Conflict = {
 
 export type IncidentPage = {
   id: string;
-  state: "escalating" | "unanswered" | "acknowledged" | "stopped";
+  state: "escalating" | "unanswered" | "held" | "acknowledged" | "stopped";
   policy: string | null;
   started_at: string;
   people: Person[];
@@ -237,6 +237,24 @@ export type Policy = {
   steps: { people: string[]; schedules: string[]; wait: string }[];
   repeat: number;
   ack_timeout: string | null;
+};
+
+export type MaintenanceWindow = {
+  id: string;
+  start: string;
+  end: string;
+  active: boolean;
+  scope: string;
+  comment: string;
+  by: Person;
+};
+export type MaintenanceWindows = { windows: MaintenanceWindow[]; may_change: boolean };
+
+export type Heartbeat = {
+  name: string;
+  state: "new" | "ok" | "missing";
+  every: string;
+  last_at: string | null;
 };
 
 export type OnCallWarning = { code: string; message: string; remedy: string; urgent: boolean };

@@ -1,4 +1,4 @@
-// The pages of an incident: starting one, those that wait for an answer, and the latest answer.
+// The pages of an incident: starting one, those that wait or are held, and the latest answer.
 
 import { asApiError, request } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
@@ -7,7 +7,7 @@ import { pick } from "../../ui/picker.js";
 import { toast } from "../../ui/toasts.js";
 import { banner, button, timeAgo } from "../../ui/widgets.js";
 
-/** @import { Incident } from "../../api/types.js" */
+/** @import { Incident, IncidentPage } from "../../api/types.js" */
 /** @import { IncidentStore } from "./store.js" */
 
 /** Returns the names of the policies and schedules, each with its label. */
@@ -44,11 +44,41 @@ export function pageButton(store) {
 
 /**
  * @param {IncidentStore} store
+ * @param {string} look
+ */
+function acknowledgeButton(store, look) {
+  const onclick = () => store.attempt("POST", "/commands", { text: "ack" });
+  return store.editable && button("Acknowledge", { class: look, onclick });
+}
+
+/**
+ * A page can be acknowledged only if it notified someone before it was held.
+ * @param {IncidentStore} store
+ * @param {IncidentPage[]} held
+ */
+function heldView(store, held) {
+  return h(
+    "div.banner.warning.paging",
+    h(
+      "p.grow",
+      h("strong", "Maintenance is holding the page."),
+      " If the alert still fires when the ",
+      h("a", { href: "#/on-call" }, "window"),
+      " ends and this incident is open, Muster pages then.",
+    ),
+    held.some(({ people }) => people.length > 0) && acknowledgeButton(store, ""),
+  );
+}
+
+/**
+ * @param {IncidentStore} store
  * @param {Incident} incident
  */
 export function pagesView(store, { pages = [], state }) {
+  const held = pages.filter((page) => page.state === "held");
   const waiting = pages.filter((page) => ["escalating", "unanswered"].includes(page.state));
   if (waiting.length === 0) {
+    if (held.length > 0) return heldView(store, held);
     const answer = state === "open" && pages.at(-1)?.acknowledgements[0];
     return (
       answer &&
@@ -57,7 +87,6 @@ export function pagesView(store, { pages = [], state }) {
   }
   const names = new Set(waiting.flatMap((page) => page.people.map(({ name }) => name)));
   const over = waiting.every((page) => page.state === "unanswered");
-  const onclick = () => store.attempt("POST", "/commands", { text: "ack" });
   return h(
     "div.banner.danger.paging",
     { role: "alert" },
@@ -66,6 +95,6 @@ export function pagesView(store, { pages = [], state }) {
       h("strong", over ? "Nobody has answered the page." : "Paging."),
       names.size > 0 && ` Notified so far: ${[...names].join(", ")}.`,
     ),
-    store.editable && button("Acknowledge", { class: "primary", onclick }),
+    acknowledgeButton(store, "primary"),
   );
 }

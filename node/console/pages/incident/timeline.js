@@ -18,6 +18,7 @@ const MARKS = [
   [/resolved/, "check", "success"],
   [/^alert|^page.(failed|unanswered)/, "bell", "danger"],
   [/^page.acknowledged/, "check", "success"],
+  [/^page.held/, "clock", "warning"],
   [/^page/, "bell", "info"],
   [/declared|reopened/, "flag", "danger"],
   [/^update|phase/, "message", "accent"],

@@ -9,6 +9,8 @@ import { dateTime, plural } from "../../ui/format.js";
 import { banner, card, empty, iconButton, loaded, pageHead, select } from "../../ui/widgets.js";
 import { DAYS_SHOWN, calendarView, dayStart, nameIn } from "./calendar.js";
 import { ContactsCard } from "./contacts.js";
+import { heartbeatsCard } from "./heartbeats.js";
+import { Maintenance } from "./maintenance.js";
 import { overridesView } from "./overrides.js";
 
 /** @import { Names, OnCallWarning, Policy, Schedule } from "../../api/types.js" */
@@ -28,7 +30,7 @@ function policyView({ name, steps, repeat, ack_timeout }, names) {
   const stepViews = steps.map(({ people, schedules, wait }) => {
     const targets = [
       ...schedules.map((schedule) => `whoever is on call for ${schedule}`),
-      ...people.map((id) => nameIn(names, id)),
+      ...people.map((id) => nameIn(names, id).replace(/^@pagerduty\//, "the PagerDuty service ")),
     ];
     return h("li", `Page ${targets.join(" and ")}, then wait ${wait}`);
   });
@@ -89,6 +91,8 @@ export function onCallPage(signal, route) {
   schedule.poll(POLL_MS);
   const isPerson = session.canWrite && !session.current?.user.id.startsWith("@");
   const contacts = isPerson ? new ContactsCard(signal) : null;
+  const maintenance = new Maintenance(signal);
+  const heartbeats = heartbeatsCard(signal);
 
   /** @param {string} name */
   function choose(name) {
@@ -124,10 +128,13 @@ export function onCallPage(signal, route) {
   const reload = () => Promise.all([schedule.load(), warnings.load()]);
   const view = () => [
     pageHead("On-call", "Who is paged, when, and how."),
-    warnings.data?.warnings.map(warningView),
+    maintenance.notice(),
+    warnings.data?.warnings.filter(({ code }) => code !== "in-maintenance").map(warningView),
     loaded(list, scheduleView),
     h(
       "div.card-grid",
+      maintenance.view(),
+      heartbeats(),
       contacts?.view(),
       schedule.data && overridesView(schedule.data, reload),
       card("Escalation policies", null, loaded(policies, policiesView)),

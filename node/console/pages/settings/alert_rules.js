@@ -1,48 +1,18 @@
 // The form for alert rules.
 
-import { ApiError } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
 import { icon } from "../../ui/icons.js";
+import { labelLines, parseLabels } from "../../ui/label_lines.js";
 import { pickPerson } from "../../ui/picker.js";
 import { button, checkbox, field, select } from "../../ui/widgets.js";
-import { editableList, setKey, textField } from "./controls.js";
+import { editableList, linesField, setKey, textField } from "./controls.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { Settings } from "../../api/types.js" */
 /** @import { Layout, Value } from "./editor.js" */
 
-/**
- * Reads lines such as "team=db", and returns each name with its values. Throws an ApiError.
- * @param {string} text
- * @param {string} subject Names the text in an error.
- */
-export function parseLabels(text, subject) {
-  /** @type {Map<string, string[]>} */
-  const labels = new Map();
-  for (const line of text.split("\n").filter((each) => each.trim())) {
-    const [name, ...rest] = line.split("=");
-    const [label, value] = [name.trim(), rest.join("=").trim()];
-    if (!label || rest.length === 0 || label.endsWith("!") || value.startsWith("~")) {
-      throw new ApiError(400, `${subject}: expected NAME=VALUE, not “${line.trim()}”`);
-    }
-    labels.set(label, [...(labels.get(label) ?? []), value.replace(/^"(.*)"$/, "$1")]);
-  }
-  return [...labels];
-}
-
-/**
- * Quotes a pattern that parseLabels() would otherwise change or refuse.
- * @param {unknown} pattern
- */
-const patternText = (pattern) => (/^[\s~"]|\s$/.test(`${pattern}`) ? `"${pattern}"` : pattern);
-
 /** @param {Value} rule */
-function readRule({ match, ...rest }) {
-  const lines = Object.entries(match ?? {}).flatMap(([name, patterns]) =>
-    [patterns].flat().map((pattern) => `${name}=${patternText(pattern)}`),
-  );
-  return { ...rest, match: lines.join("\n") };
-}
+const readRule = ({ match, ...rest }) => ({ ...rest, match: labelLines(match) });
 
 /**
  * @param {Value} rule
@@ -106,11 +76,7 @@ function ruleView(rule, settings, nameOf) {
   const kept = ["roles", "workspace"].filter((key) => rule[key]).join(" and ");
   return h(
     "div.stack.tight",
-    textField("Labels to match", rule, "match", {
-      rows: Math.max(2, rule.match?.split("\n").length ?? 0),
-      class: "mono",
-      placeholder: "Every alert",
-    }),
+    linesField("Labels to match", rule, "match", { placeholder: "Every alert" }),
     h(
       "div.fields",
       menu("Severity", rule, "severity", [["", "From the alert"], ...severities]),

@@ -1,5 +1,6 @@
 // Form controls that change one key of an object in place.
 
+import { ApiError } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
 import { icon } from "../../ui/icons.js";
 import { button, field, iconButton } from "../../ui/widgets.js";
@@ -30,6 +31,34 @@ export function textField(label, object, key, props = {}) {
     setKey(object, key, props.type === "number" ? target.valueAsNumber : target.value);
   const all = { value: `${object[key] ?? ""}`, oninput, autocomplete: "off", ...props };
   return field(label, h(props.rows ? "textarea.input" : "input.input", all));
+}
+
+/**
+ * A text area in a fixed-width font that grows with its lines.
+ * @param {string} label
+ * @param {Value} object
+ * @param {string} key
+ * @param {Props} props
+ */
+export function linesField(label, object, key, props) {
+  const rows = Math.max(2, object[key]?.split("\n").length ?? 0);
+  return textField(label, object, key, { rows, class: "mono", autocapitalize: "off", ...props });
+}
+
+/**
+ * Turns a list of named items into a section. Throws an ApiError if a name is used twice.
+ * @param {string} nouns
+ * @param {Value[]} items
+ * @param {(item: Value, name: string) => Value} write Gets an item without its name.
+ */
+export function byName(nouns, items, write) {
+  const section = new Map();
+  for (const { name: typed = "", ...rest } of items) {
+    const name = typed.trim().toLowerCase();
+    if (section.has(name)) throw new ApiError(400, `two ${nouns} have the name ${name}`);
+    section.set(name, write(rest, name));
+  }
+  return Object.fromEntries(section);
 }
 
 /**

@@ -1,27 +1,36 @@
-// Shows what the alert rules in the form would do with an alert.
+// Shows what the alert rules and a source's mapping would do with an alert.
 
 import { asApiError, request } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
 import { draftOf } from "../../ui/draft.js";
-import { banner, button, card, field, formError } from "../../ui/widgets.js";
-import { parseLabels } from "./alert_rules.js";
+import { labelLines, labelObject } from "../../ui/label_lines.js";
+import { banner, button, card, field, formError, select } from "../../ui/widgets.js";
 import { inPlainWords } from "./editor.js";
+import { parseObject } from "./senders.js";
 
+/** @import { Child } from "../../ui/dom.js" */
 /** @import { SectionEditor, Value } from "./editor.js" */
 /** @typedef {{action: string, alerts: Value[]}} Outcome */
+
+const BUILT_IN_SOURCES =
+  "generic alertmanager cloudwatch grafana opsgenie pagerduty sentry uptime-kuma zabbix".split(" ");
 
 /** @type {Record<string, string | undefined>} */
 const ACTIONS = {
   opened: "This alert would open an incident.",
   capped: "This alert would go to the summary of an alert storm.",
   ignored: "This alert would be ignored.",
+  unmatched: "This would resolve or acknowledge an alert.",
 };
 
 /**
  * @param {Outcome} outcome
  * @param {(id: string) => string} nameOf
+ * @param {boolean} showsAlert Adds the name and the labels that Muster has read.
  */
-function outcomeView({ action, alerts: [alert] }, nameOf) {
+function outcomeView({ action, alerts: [alert] }, nameOf, showsAlert) {
+  const title = ACTIONS[action] ?? "";
+  if (!alert) return banner("info", "info", title);
   const effects = [
     alert.severity && `Severity: ${alert.severity}.`,
     alert.page ? `Pages: ${alert.page}.` : "Nobody is paged.",
@@ -30,16 +39,23 @@ function outcomeView({ action, alerts: [alert] }, nameOf) {
     alert.private && "The channel is private.",
   ];
   const rule = alert.rule === null ? "No rule matches." : `It takes rule ${alert.rule + 1}.`;
-  const facts = [rule, ...(alert.ignore ? [] : effects)].filter(Boolean);
-  return banner("info", "info", ACTIONS[action] ?? "", facts.join(" "));
+  const facts = [rule, ...(alert.ignore || alert.status === "resolved" ? [] : effects)];
+  const read = showsAlert && h("pre.prose.mono", `${alert.name}\n${labelLines(alert.labels)}`);
+  return banner("info", "info", title, facts.filter(Boolean).join(" "), read);
 }
 
 /**
- * @param {SectionEditor<Value[]>} editor
- * @param {(id: string) => string} nameOf
+ * @param {object} form
+ * @param {string} form.name Identifies the draft.
+ * @param {string} form.label Of the text area.
+ * @param {string} form.placeholder
+ * @param {() => Child} form.head What precedes the text area.
+ * @param {(text: string) => {query?: {source: string}, body: object}} form.requestOf May throw an
+ *   ApiError.
+ * @param {(outcome: Outcome) => Child} form.view
  */
-export function dryRunSection(editor, nameOf) {
-  const draft = draftOf("settings dry run");
+function dryRunCard({ name, label, placeholder, head, requestOf, view }) {
+  const draft = draftOf(name);
   /** @type {Outcome | null} */
   let outcome = null;
 
@@ -48,16 +64,13 @@ export function dryRunSection(editor, nameOf) {
     event.preventDefault();
     [outcome, draft.error] = [null, ""];
     try {
-      const labels = parseLabels(draft.text, "the alert").map(([name, all]) => [name, all.at(-1)]);
-      const alerts = [{ labels: Object.fromEntries(labels), startsAt: new Date().toISOString() }];
-      const body = { groupKey: "dry run", alerts, try: editor.value };
-      outcome = await request("POST", "/alert-rules/test", { body });
+      outcome = await request("POST", "/alert-rules/test", requestOf(draft.text));
     } catch (caught) {
       draft.error = inPlainWords(asApiError(caught).message);
     }
   }
 
-  const control = { rows: 3, required: true, placeholder: "alertname=DiskFull\nseverity=critical" };
+  const control = { rows: 3, required: true, placeholder };
   return () =>
     card(
       "Dry run",
@@ -65,11 +78,54 @@ export function dryRunSection(editor, nameOf) {
       h(
         "form.card-body.stack.tight",
         { onsubmit: run },
-        h("p.muted", "Tries the rules as they are above, saved or not. Nothing is stored or sent."),
-        field("The labels of an alert", h("textarea.input.mono", { ...draft.input, ...control })),
+        head(),
+        field(label, h("textarea.input.mono", { ...draft.input, ...control })),
         formError(draft.error),
-        h("div", { role: "status" }, outcome && outcomeView(outcome, nameOf)),
+        h("div", { role: "status" }, outcome && view(outcome)),
         h("div.row.end", button("Try this alert", { type: "submit" })),
       ),
     );
+}
+
+/**
+ * @param {SectionEditor<Value[]>} editor Of the alert rules.
+ * @param {(id: string) => string} nameOf
+ */
+export const rulesDryRun = (editor, nameOf) =>
+  dryRunCard({
+    name: "settings dry run",
+    label: "The labels of an alert",
+    placeholder: "alertname=DiskFull\nseverity=critical",
+    head: () =>
+      h("p.muted", "Tries the rules as they are above, saved or not. Nothing is stored or sent."),
+    requestOf(text) {
+      const alert = { labels: labelObject(text, "the alert"), startsAt: new Date().toISOString() };
+      return { body: { groupKey: "dry run", alerts: [alert], try: editor.value } };
+    },
+    view: (outcome) => outcomeView(outcome, nameOf, false),
+  });
+
+/**
+ * @param {SectionEditor<Value[]>} editor Of the sources.
+ * @param {(id: string) => string} nameOf
+ */
+export function sourceDryRun(editor, nameOf) {
+  let chosen = "";
+  const names = () => [...new Set([...Object.keys(editor.saved), ...BUILT_IN_SOURCES])];
+  const source = () => (names().includes(chosen) ? chosen : names()[0]);
+  const options = () => names().map((name) => [name, name]);
+  return dryRunCard({
+    name: "settings source dry run",
+    label: "The body that it sends",
+    placeholder: '{"title": "Disk full"}',
+    head: () => [
+      h("p.muted", "Tries the saved mapping and rules. Nothing is stored or sent."),
+      field(
+        "Source",
+        select(options(), source(), (name) => (chosen = name)),
+      ),
+    ],
+    requestOf: (text) => ({ query: { source: source() }, body: parseObject(text, "the body") }),
+    view: (outcome) => outcomeView(outcome, nameOf, true),
+  });
 }

@@ -35,7 +35,7 @@ const states = new WeakMap();
  */
 export function inPlainWords(message) {
   const numbered = message
-    .replace(/^(\$\.)?(settings|alerts|playbooks|reviews)\./i, "")
+    .replace(/^(\$\.)?(settings|alerts|playbooks|reviews|sources|heartbeats)\./i, "")
     .replace(/^\S+(?=:)/, (path) => path.replaceAll(".", ", "))
     .replace(
       /(rules|tasks|severities)\[(\d+)\]/gi,
@@ -85,6 +85,11 @@ export class SectionEditor {
   get value() {
     const stored = this.#stored.data;
     return stored && this.#layout.write(this.#state(stored).form, stored.value ?? {});
+  }
+
+  /** The section without the user's edits. Empty until it has loaded. */
+  get saved() {
+    return this.#stored.data?.value ?? {};
   }
 
   view() {

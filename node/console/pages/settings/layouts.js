@@ -1,10 +1,9 @@
 // The forms for severities, playbooks and review reminders.
 
-import { ApiError } from "../../api/client.js";
 import { h } from "../../ui/dom.js";
 import { checkbox } from "../../ui/widgets.js";
 import { assignButton } from "../incident/task_controls.js";
-import { editableList, textField } from "./controls.js";
+import { byName, editableList, textField } from "./controls.js";
 
 /** @import { Resource } from "../../api/resource.js" */
 /** @import { Settings } from "../../api/types.js" */
@@ -72,17 +71,12 @@ function presetView(task, index, nameOf) {
   );
 }
 
-/** @param {Value[]} playbooks */
-function writePlaybooks(playbooks) {
-  const entries = playbooks.map(({ name = "", tasks, ...rest }) => {
-    const presets = tasks.map((/** @type {Value} */ task) =>
-      task.assignees?.length > 0 ? task : (task.text ?? ""),
-    );
-    return [name.trim().toLowerCase(), presets.length > 0 ? { ...rest, tasks: presets } : rest];
-  });
-  const twice = entries.find(([name], index) => entries.findIndex(([n]) => n === name) < index);
-  if (twice) throw new ApiError(400, `two playbooks have the name ${twice[0]}`);
-  return Object.fromEntries(entries);
+/** @param {Value} playbook */
+function writePlaybook({ tasks, ...rest }) {
+  const presets = tasks.map((/** @type {Value} */ task) =>
+    task.assignees?.length > 0 ? task : (task.text ?? ""),
+  );
+  return presets.length > 0 ? { ...rest, tasks: presets } : rest;
 }
 
 /**
@@ -114,7 +108,7 @@ export function playbooksLayout(settings, nameOf) {
         name,
         tasks: (playbook.tasks ?? []).map(readTask),
       })),
-    write: writePlaybooks,
+    write: (playbooks) => byName("playbooks", playbooks, writePlaybook),
     view: (playbooks) => [
       h("p.muted", h("code", "/ir playbook NAME"), " adds a playbook's tasks to an incident."),
       editableList("playbook", playbooks, playbookView, { ordered: false, blank: { tasks: [{}] } }),

@@ -5,9 +5,10 @@ import { h } from "../../ui/dom.js";
 import { pageHead } from "../../ui/widgets.js";
 import { loadSettings } from "../incident/labels.js";
 import { alertRulesLayout } from "./alert_rules.js";
-import { dryRunSection } from "./dry_run.js";
+import { rulesDryRun, sourceDryRun } from "./dry_run.js";
 import { SectionEditor } from "./editor.js";
 import { SEVERITIES, playbooksLayout, reviewsLayout } from "./layouts.js";
+import { HEARTBEATS, SOURCES } from "./senders.js";
 import { tokensSection } from "./tokens.js";
 
 /** @import { Child } from "../../ui/dom.js" */
@@ -26,7 +27,14 @@ function editorOf(signal, layout) {
 function alertsTab(signal) {
   const nameOf = nameLookup(signal);
   const editor = new SectionEditor(signal, alertRulesLayout(loadSettings(signal), nameOf));
-  const dryRun = dryRunSection(editor, nameOf);
+  const dryRun = rulesDryRun(editor, nameOf);
+  return () => [editor.view(), dryRun()];
+}
+
+/** @param {AbortSignal} signal */
+function sourcesTab(signal) {
+  const editor = new SectionEditor(signal, SOURCES);
+  const dryRun = sourceDryRun(editor, nameLookup(signal));
   return () => [editor.view(), dryRun()];
 }
 
@@ -39,6 +47,8 @@ const TABS = [
     (signal) => editorOf(signal, playbooksLayout(loadSettings(signal), nameLookup(signal))),
   ],
   ["alerts", "Alert rules", alertsTab],
+  ["sources", "Sources", sourcesTab],
+  ["heartbeats", "Heartbeats", (signal) => editorOf(signal, HEARTBEATS)],
   ["reviews", "Reviews", (signal) => editorOf(signal, reviewsLayout(loadSettings(signal)))],
   ["tokens", "Tokens", tokensSection],
 ];

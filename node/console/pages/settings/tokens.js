@@ -12,6 +12,7 @@ import {
   banner,
   button,
   card,
+  checkbox,
   field,
   formError,
   loaded,
@@ -55,11 +56,13 @@ export function tokensSection(signal) {
   list.poll(POLL_MS);
   const draft = draftOf("settings token");
   let role = ROLES[0][0];
+  let routingKey = false;
   let created = "";
 
   /** @param {string} name */
   async function grant(name) {
-    created = (await request("POST", "/tokens", { body: { name, role } })).token;
+    const body = { name, role, ...(role === "alerts" && routingKey && { routing_key: true }) };
+    created = (await request("POST", "/tokens", { body })).token;
     await list.load();
   }
 
@@ -92,6 +95,12 @@ export function tokensSection(signal) {
           select(ROLES, role, (value) => (role = value)),
         ),
       ),
+      role === "alerts" &&
+        checkbox(
+          "Make it a routing key, for a sender of PagerDuty events",
+          routingKey,
+          (checked) => (routingKey = checked),
+        ),
       formError(draft.error),
       h("div", { role: "status" }, created && secretView(created)),
       h("div.row.end", button("Create token", { type: "submit", "aria-disabled": draft.busy })),
