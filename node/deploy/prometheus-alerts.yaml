@@ -147,6 +147,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} gave up delivering webhook events."
 
+      # All peers report the same value.
+      - alert: MusterPersonaFileFailing
+        expr: max by (job) (muster_persona_file_failing + muster_persona_file_problems) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The followed users.json is not applied completely."
+
       - alert: MusterBackupFailing
         expr: muster_backup_failing == 1
         for: 30m

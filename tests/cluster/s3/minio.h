@@ -31,7 +31,7 @@ class Minio {
   // With the host "localhost", the endpoint also supports virtual-host style.
   [[nodiscard]] std::string endpoint(const std::string& host = "127.0.0.1") const;
 
-  // Writes the secret into a peer's folder, and returns the settings with which it reads this store.
+  // Writes the secret into a peer's folder, and returns its settings for this store.
   [[nodiscard]] nlohmann::json settings(const std::string& peer_dir) const;
 
   void put(const std::string& key, const std::string& body) const;

@@ -283,6 +283,20 @@ tests:
           - exp_labels: {severity: warning, job: muster, instance: a}
             exp_annotations: {summary: "a gave up delivering webhook events."}
 
+  # The file is broken, and then lacks two pictures.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_persona_file_failing{job="muster", instance="a"}', values: 1+0x9 0+0x20}
+      - {series: 'muster_persona_file_problems{job="muster", instance="a"}', values: 0+0x9 2+0x9 0+0x9}
+    alert_rule_test:
+      - {alertname: MusterPersonaFileFailing, eval_time: 14m}
+      - alertname: MusterPersonaFileFailing
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: muster}
+            exp_annotations: {summary: "The followed users.json is not applied completely."}
+      - {alertname: MusterPersonaFileFailing, eval_time: 22m}
+
   # A retry succeeds on peer b.
   - interval: 1m
     input_series:
