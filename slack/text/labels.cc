@@ -1,6 +1,7 @@
 #include "slack/text/labels.h"
 
 #include <algorithm>
+#include <set>
 
 #include "crdt/base/byte_io.h"
 #include "slack/text/ascii.h"
@@ -11,6 +12,16 @@ namespace {
 constexpr char kCutMark = '\x01';  // Ends a value that was cut. Only a "*" can match it.
 constexpr std::size_t kEncodedValueBytesMax = 200;
 constexpr std::size_t kEncodedLabelsBytesMax = 2000;
+
+// Removes from `kept` each label whose name differs only in case from one of `all` that it lacks.
+// label_value() would return it in place of that one.
+void drop_namesakes(Labels& kept, const Labels& all) {
+  std::set<std::string> lacking;
+  for (const auto& [name, value] : all) {
+    if (!kept.contains(name)) lacking.insert(to_lower(name));
+  }
+  std::erase_if(kept, [&](const auto& label) { return lacking.contains(to_lower(label.first)); });
+}
 
 }  // namespace
 
@@ -63,11 +74,13 @@ Labels common_labels(const Labels& a, const Labels& b) {
     const std::string prefix(value.begin(), std::ranges::mismatch(value, other->second).in1);
     common[name] = value == other->second ? value : prefix + kCutMark;
   }
+  drop_namesakes(common, a);
+  drop_namesakes(common, b);
   return common;
 }
 
 std::string encode_labels(const Labels& labels) {
-  crdt::ByteWriter out;
+  Labels fitting;
   std::size_t room = kEncodedLabelsBytesMax;
   for (const auto& [name, value] : labels) {
     std::string kept = value.substr(0, kEncodedValueBytesMax);
@@ -75,8 +88,11 @@ std::string encode_labels(const Labels& labels) {
     const std::size_t size = name.size() + kept.size() + 2;
     if (size > room) continue;
     room -= size;
-    out.short_run(name).short_run(kept);
+    fitting.emplace(name, std::move(kept));
   }
+  drop_namesakes(fitting, labels);
+  crdt::ByteWriter out;
+  for (const auto& [name, value] : fitting) out.short_run(name).short_run(value);
   return out.take();
 }
 
