@@ -20,17 +20,6 @@ using std::chrono::milliseconds;
 constexpr std::size_t kPayloadAlertsMax = 50'000;  // More than fit in the largest body.
 constexpr std::int64_t kTruncatedMax = 1'000'000'000;
 
-// Keeps the milliseconds, which tell whether an alert began before or after a resolution.
-std::optional<crdt::WallTime> parse_alert_time(const std::string& raw) {
-  const std::string_view text = trim(raw);
-  const auto time = parse_rfc3339(text);
-  if (!time) return std::nullopt;
-  std::string_view fraction = text.substr(std::min(text.find('.'), text.size() - 1) + 1);
-  fraction = fraction.substr(0, fraction.find_first_not_of("0123456789"));
-  const auto millis = crdt::number_in<int>(std::string(fraction).append("000").substr(0, 3));
-  return std::max<crdt::WallTime>(*time + milliseconds(millis.value_or(0)), crdt::WallTime{});
-}
-
 // As in Prometheus, a label with an empty value does not exist.
 Labels read_labels(const ValueReader& object) {
   Labels labels;
@@ -103,6 +92,16 @@ Alert read_alert(const ValueReader& item, bool group_resolved) {
 }
 
 }  // namespace
+
+std::optional<crdt::WallTime> parse_alert_time(const std::string& raw) {
+  const std::string_view text = trim(raw);
+  const auto time = parse_rfc3339(text);
+  if (!time) return std::nullopt;
+  std::string_view fraction = text.substr(std::min(text.find('.'), text.size() - 1) + 1);
+  fraction = fraction.substr(0, fraction.find_first_not_of("0123456789"));
+  const auto millis = crdt::number_in<int>(std::string(fraction).append("000").substr(0, 3));
+  return std::max<crdt::WallTime>(*time + milliseconds(millis.value_or(0)), crdt::WallTime{});
+}
 
 std::string FiringId::text() const {
   return crdt::to_hex(crdt::big_endian(fingerprint)) + '-' +

@@ -55,6 +55,10 @@ struct Payload {
 // Ignores unknown keys. An error starts with the JSON path or the line of its cause.
 [[nodiscard]] crdt::Result<Payload> parse_payload(std::string_view body);
 
+// Reads RFC 3339. Keeps the milliseconds, which tell whether an alert began before or after a
+// resolution.
+[[nodiscard]] std::optional<crdt::WallTime> parse_alert_time(const std::string& raw);
+
 // Returns a string without surrounding white space, "" for null, and otherwise JSON text.
 [[nodiscard]] std::string scalar_text(const nlohmann::json& value);
 

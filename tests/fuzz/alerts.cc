@@ -1,28 +1,64 @@
-// Bodies from Alertmanager and Grafana, and the rules for them.
+// Bodies and credentials of alert senders, and rules, mappings, heartbeats and windows.
+#include "node/core/sender_token.h"
 #include "slack/alerts/rules.h"
-#include "slack/alerts/wording.h"
-#include "slack/outbound/markup.h"
 #include "tests/fuzz/target.h"
+#include "tests/slack/alerts/event_laws.h"
 
-FUZZ_TARGET(alerts) {
+namespace {
+
+void check_alert_group(crdt::BytesView bytes) {
   using namespace slack::alerts;
-  const auto check_inert = [](const std::string& text) {
-    CHECK(slack::to_markup(text) == text && text.size() < 20'000);
-    for (const char* mention : {"<!", "<@", "<#"}) CHECK(text.find(mention) == std::string::npos);
-  };
-  if (const auto payload = parse_payload(bytes)) {
-    std::vector<const Alert*> all;
-    for (const Alert& alert : payload->alerts) {
-      CHECK(FiringId::from_text(alert.id.text()) == alert.id);
-      check_inert(alert_text(alert));
-      all.push_back(&alert);
-    }
-    if (!all.empty()) check_inert(group_title(payload->group_labels, all));
+  const auto payload = parse_payload(bytes);
+  if (!payload) return;
+  std::vector<const Alert*> all;
+  for (const Alert& alert : payload->alerts) {
+    CHECK(FiringId::from_text(alert.id.text()) == alert.id);
+    CHECK(tests::is_inert_markup(alert_text(alert)));
+    all.push_back(&alert);
   }
+  if (!all.empty()) CHECK(tests::is_inert_markup(group_title(payload->group_labels, all)));
+}
+
+void check_alert_rules(crdt::BytesView bytes) {
+  using namespace slack::alerts;
   const auto rules = parse_rules(bytes);
   CHECK(rules || rules.error().message.starts_with('$'));
-  if (rules) {
-    const Labels labels{{"service", "checkout"}, {"severity", "critical"}};
-    CHECK(severity_for(slack::incident::Settings::standard(), rules->rule_for(labels), labels));
+  if (!rules) return;
+  const slack::Labels labels{{"service", "checkout"}, {"severity", "critical"}};
+  CHECK(severity_for(slack::incident::Settings::standard(), rules->rule_for(labels), labels));
+}
+
+void check_sender_credentials(const std::string& text) {
+  const node::HttpRequest requests[] = {
+      {.target = "/v2/enqueue", .body = text},
+      {.target = "/api/v1/alerts/generic?" + text},
+      {.target = "/v2/alerts", .authorization = "GenieKey " + text},
+      {.target = "/v2/alerts", .authorization = "Basic " + text}};
+  for (node::HttpRequest http : requests) {
+    const std::string found = node::sender_authorization(http);
+    CHECK(found.empty() || (found.starts_with("Bearer ") && found.size() <= text.size() + 7));
+    http.target.insert(0, "/config");
+    CHECK(node::sender_authorization(http) == http.authorization);
   }
+}
+
+void check_stored_labels(crdt::BytesView bytes) {
+  const std::string encoded = slack::encode_labels(slack::decode_labels(bytes));
+  CHECK(encoded.size() <= 2100);
+  CHECK(slack::decode_labels(encoded).size() <= slack::decode_labels(bytes).size());
+}
+
+}  // namespace
+
+FUZZ_TARGET(alerts) {
+  static const nlohmann::json kMappedBody = nlohmann::json::parse(R"({"state": "down", "a.b": null,
+      "check": {"id": 7, "name": "<!channel>", "sites": ["a"]}, "tags": "[\"a:b\"]"})");
+  check_alert_group(bytes);
+  check_alert_rules(bytes);
+  check_sender_credentials(std::string(bytes));
+  check_stored_labels(bytes);
+  CHECK(tests::broken_body_law(bytes).empty());
+  CHECK(tests::broken_mapping_law(bytes, kMappedBody).empty());
+  CHECK(tests::broken_heartbeat_law(bytes).empty());
+  CHECK(tests::broken_window_law(bytes).empty());
 }

@@ -26,12 +26,14 @@ constexpr std::string_view kUptimeKumaMapping = R"json({
   "labels_from": "${monitor.tags}"
 })json";
 
-// The body is the parameters of a webhook media type, which docs/guides/sources.md lists.
+// The body is the parameters of a webhook media type, which docs/guides/sources.md lists. A macro
+// that does not apply to an event, such as an internal one, arrives unexpanded.
 constexpr std::string_view kZabbixMapping = R"json({
   "title": ["${event_name}", "${Subject}"],
   "key": "${event_id}",
   "status": {"from": ["${event_value} ${event_update_status}", "${event_value}"],
              "map": {"0": "resolved", "0 0": "resolved", "0 1": "resolved", "1 1": "ignore",
+                     "0 {EVENT.UPDATE.STATUS}": "resolved", "0 *UNKNOWN*": "resolved",
                      "*": "firing"}},
   "severity": {"from": "${event_nseverity}",
                "map": {"1": "info", "2": "warning", "3": "average", "4": "high", "5": "disaster",
@@ -58,6 +60,7 @@ constexpr std::string_view kSentryMapping = R"json({
   "url": ["${data.web_url}", "${data.event.web_url}", "${data.issue.web_url}", "${url}"],
   "labels": {"project": ["${data.metric_alert.alert_rule.projects.0}", "${project_slug}",
                          "${data.issue.project.slug}", "${data.event.project}"],
+             "environment": "${data.metric_alert.alert_rule.environment}",
              "rule": "${data.triggered_rule}"},
   "labels_from": ["${data.event.tags}", "${event.tags}"]
 })json";

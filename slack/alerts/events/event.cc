@@ -1,7 +1,9 @@
 #include "slack/alerts/events/event.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "crdt/base/number_in.h"
 #include "slack/json/json_file.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/ascii.h"
@@ -12,6 +14,7 @@ namespace {
 
 constexpr std::size_t kEventLabelsMax = 100;
 constexpr std::size_t kEventLabelBytesMax = 1024;  // Of a name, and of a value.
+constexpr std::size_t kUnitEscapeChars = 6;        // A backslash, "u" and four digits.
 
 std::string cut_label(std::string_view text) {
   return to_valid_utf8(trim(text).substr(0, kEventLabelBytesMax));
@@ -39,11 +42,29 @@ void add_tag(Labels& labels, const nlohmann::json& tag) {
   add_label(labels, name, trim(value).empty() ? "true" : value);
 }
 
+// Returns the UTF-16 code unit of the JSON escape at `at`, or 0.
+unsigned escaped_unit(std::string_view text, std::size_t at) {
+  if (at + kUnitEscapeChars > text.size() || text.substr(at, 2) != "\\u") return 0;
+  return crdt::number_in<unsigned>(text.substr(at + 2, 4), 16).value_or(0);
+}
+
 }  // namespace
+
+std::string without_lone_surrogates(std::string json) {
+  const auto half_at = [&](std::size_t at) { return escaped_unit(json, at) & 0xFC00U; };
+  for (std::size_t at = 0; (at = json.find('\\', at)) != json.npos; at += 2) {
+    if (half_at(at) == 0xD800 && half_at(at + kUnitEscapeChars) == 0xDC00) {
+      at += kUnitEscapeChars;
+    } else if (half_at(at) == 0xD800 || half_at(at) == 0xDC00) {
+      json.replace(at, kUnitEscapeChars, "\\uFFFD");
+    }
+  }
+  return json;
+}
 
 crdt::Result<nlohmann::json> parse_event_body(std::string_view body) {
   const auto decoded = decode_text_file(body);
-  const std::string text = decoded ? *decoded : to_valid_utf8(body);
+  const std::string text = without_lone_surrogates(decoded ? *decoded : to_valid_utf8(body));
   if (trim(text).empty()) return crdt::Error("$: the body is empty; expected a JSON object");
   if (const auto limit = json_limit_exceeded(text, kEventValuesMax)) {
     return crdt::Error("$: the body " + *limit);
@@ -63,6 +84,12 @@ void add_label(Labels& labels, std::string_view name, std::string_view value) {
 void add_labels(Labels& labels, const nlohmann::json& value) {
   if (value.is_array()) {
     for (const nlohmann::json& tag : value) add_tag(labels, tag);
+  } else if (value.is_string()) {
+    for (std::string_view rest = value.get_ref<const std::string&>(); !rest.empty();) {
+      const std::string_view tag = rest.substr(0, rest.find(','));
+      add_tag(labels, tag);
+      rest.remove_prefix(std::min(tag.size() + 1, rest.size()));
+    }
   } else if (value.is_object()) {
     for (const auto& item : value.items()) {
       if (item.value().is_primitive()) add_label(labels, item.key(), scalar_text(item.value()));

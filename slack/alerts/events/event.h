@@ -28,13 +28,17 @@ struct AlertEvent {
   std::optional<crdt::WallTime> time{};  // By the sender's clock. It orders the events of a key.
 };
 
+// Replaces each escape of half a surrogate pair, which the parser refuses, with U+FFFD. JavaScript
+// writes one when it cuts a text within an emoji.
+[[nodiscard]] std::string without_lone_surrogates(std::string json);
+
 // Returns a JSON object. Invalid UTF-8 becomes U+FFFD. The size and the depth are checked first.
 [[nodiscard]] crdt::Result<nlohmann::json> parse_event_body(std::string_view body);
 
 // Does nothing if the value is empty, the label exists or there are too many.
 void add_label(Labels& labels, std::string_view name, std::string_view value);
-// Reads an object, or a list of [name, value], {"name", "value"} or "name:value". A name without a
-// value gets "true". Skips nested values.
+// Reads an object, a list of [name, value], {"name", "value"} or "name:value", or a text such as
+// "env:prod, team=db". A name without a value gets "true". Skips nested values.
 void add_labels(Labels& labels, const nlohmann::json& value);
 
 // Adds the labels "integration", "severity" and "alertname", for rules. The id is not set.

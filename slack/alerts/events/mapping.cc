@@ -8,7 +8,6 @@
 #include "slack/json/json_reader.h"
 #include "slack/json/value_reader.h"
 #include "slack/text/ascii.h"
-#include "slack/text/calendar.h"
 #include "slack/text/comma_list.h"
 #include "slack/text/typed_text.h"
 #include "slack/text/utf8.h"
@@ -41,7 +40,10 @@ std::vector<std::string> read_templates(const ValueReader& value) {
   for (const ValueReader& item :
        value.json().is_array() ? value.items(1, kTemplatesMax) : std::vector{value}) {
     templates.push_back(item.text(1, kTemplateCharsMax));
-    if (!for_each_placeholder(templates.back(), [](auto, auto) {})) {
+    const std::string& text = templates.back();
+    // The syntax of another tool would be a constant, and give all alerts the same key.
+    const bool is_foreign = text.starts_with("$.") || text.find("{{") != text.npos;
+    if (is_foreign || !for_each_placeholder(text, [](auto, auto) {})) {
       item.fail("expected placeholders such as ${monitor.name}");
     }
   }
@@ -71,7 +73,8 @@ class BodyReader {
  public:
   explicit BodyReader(const nlohmann::json& body) : body_(body) {}
 
-  // Returns the value at a path such as "a.0.b", or null. A key may contain dots.
+  // Returns the value at a path such as "a.0.b", or null. A key may contain dots. Its case and
+  // surrounding spaces matter only if there are several candidates.
   const nlohmann::json& find(std::string_view path) {
     const nlohmann::json* value = &body_;
     while (!path.empty()) {
@@ -92,7 +95,7 @@ class BodyReader {
     const auto [entry, added] = unwrapped_.try_emplace(&value);
     const auto& text = value.get_ref<const std::string&>();
     if (added && !json_limit_exceeded(text, kEventValuesMax)) {
-      entry->second = parse_json(text).value_or(nullptr);
+      entry->second = parse_json(without_lone_surrogates(text)).value_or(nullptr);
     }
     return entry->second.is_structured() ? entry->second : value;
   }
@@ -109,9 +112,17 @@ class BodyReader {
 
  private:
   static const nlohmann::json* step(const nlohmann::json& value, std::string_view name) {
-    if (!value.is_array()) return member(value, name);
-    const auto index = crdt::number_in<std::size_t>(name);
-    return index && *index < value.size() ? &value[*index] : nullptr;
+    if (value.is_array()) {
+      const auto index = crdt::number_in<std::size_t>(name);
+      return index && *index < value.size() ? &value[*index] : nullptr;
+    }
+    const nlohmann::json* exact = member(value, name);
+    if (exact != nullptr || !value.is_object()) return exact;
+    const auto same = [](char a, char b) { return to_lower(a) == to_lower(b); };
+    for (auto item = value.begin(); item != value.end(); ++item) {
+      if (std::ranges::equal(trim(item.key()), name, same)) return &*item;
+    }
+    return nullptr;
   }
 
   std::string expand(std::string_view one) {
@@ -120,7 +131,10 @@ class BodyReader {
     for_each_placeholder(one, [&](std::string_view before, std::string_view path) {
       text += before;
       if (path.empty()) return;
-      const std::string value = scalar_text(find(path));
+      const nlohmann::json& found = find(path);
+      std::string value = scalar_text(found);
+      // A map's "1" must also match a sender that writes 1.0.
+      if (found.is_number_float() && value.ends_with(".0")) value.resize(value.size() - 2);
       complete &= !value.empty();
       text += to_valid_utf8(std::string_view(value).substr(0, kPlaceholderBytesMax));
     });
@@ -151,6 +165,10 @@ crdt::Result<Mapping> parse_mapping(std::string_view json) {
     if (!action_of_status(status))
       root["status"]["map"].fail(word, "expected firing, resolved or ignore");
   }
+  for (const std::string& text : mapping.status.templates) {
+    if (mapping.status.map.empty() && text.find("${") == text.npos && !action_of_status(text))
+      root["status"].fail("expected firing, resolved, ignore or a placeholder such as ${state}");
+  }
   for (const std::string& name : root["labels"].keys()) {
     mapping.labels[name] = read_mapped_field(root["labels"][name]);
   }
@@ -179,7 +197,7 @@ crdt::Result<AlertEvent> apply_mapping(const Mapping& mapping, const nlohmann::j
                    reader.read(mapping.severity),
                    reader.read(mapping.description),
                    reader.read(mapping.url)};
-  event.time = parse_rfc3339(reader.read(mapping.time));
+  event.time = parse_alert_time(reader.read(mapping.time));
   for (const auto& [name, field] : mapping.labels)
     add_label(event.labels, name, reader.read(field));
   for (const std::string& path : mapping.label_paths)

@@ -80,7 +80,7 @@ void take_alertmanager_details(const std::vector<ListedAlert>& alerts, AlertEven
 
 }  // namespace
 
-// Unlike PagerDuty, this requires no source and takes any severity, because a refusal loses the alert.
+// Unlike PagerDuty, this needs no source and takes any severity, because a refusal loses the alert.
 crdt::Result<AlertEvent> read_pagerduty_event(const nlohmann::json& body) {
   AlertEvent event{.key = scalar_text(child(body, "dedup_key"))};
   const std::string action = to_lower(scalar_text(child(body, "event_action")));
