@@ -23,7 +23,7 @@ struct Listing {
   std::string incident;
   std::string actor;
   crdt::WallTime triggered;  // By the latest trigger.
-  std::string severity;      // That the latest trigger demanded.
+  std::string severity;      // The highest that a trigger demanded.
 
   static auto fields(auto& self) {
     return std::tie(self.start, self.fingerprint, self.group, self.incident, self.actor,

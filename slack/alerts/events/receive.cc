@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "crdt/base/planted.h"
+#include "slack/alerts/demands.h"
 #include "slack/alerts/storm.h"
 #include "slack/incident/vocabulary/alert_source.h"
 
@@ -25,53 +26,80 @@ crdt::WallTime time_of_event(const Intake& intake, const AlertEvent& event) {
   return in_whole_ticks(std::min(event.time.value_or(now), now));
 }
 
-// Returns the start of the firing that a trigger at `time` continues or begins. A new start is a
+// Whether an open incident lists the firing. If not, moves `start` past the closing of its own.
+crdt::Result<bool> is_in_open_incident(FeatureContext& context, const Listing& listing,
+                                       crdt::WallTime& start) {
+  const auto incident = ChannelId::from_name(listing.incident);
+  if (!incident) return false;
+  const auto episode = load_episode(context, *incident);
+  if (!episode) return episode.error();
+  const auto closed_at = *episode ? (*episode)->closed_at : std::nullopt;
+  if (!closed_at) return true;
+  auto group = load_group(context, listing.group);
+  if (!group) return group.error();
+  const Episode* open = group->open_episode();
+  if (open != nullptr && open->firings.contains(listing.id())) return true;
+  start = std::max(start, in_whole_ticks(*closed_at) + kTick);
+  return false;
+}
+
+struct TriggeredFiring {
+  crdt::WallTime start;
+  std::string severity;
+  bool is_new = true;
+};
+
+// Returns the firing that a trigger at `time` continues or begins. A higher severity begins one, so
+// that it is shown and paged even if the earlier page is acknowledged or held. A new start is a
 // whole minute if possible, so that peers that get the same trigger open the same incident.
-crdt::Result<crdt::WallTime> start_for_trigger(FeatureContext& context, const KeyState& state,
-                                               crdt::WallTime time) {
+crdt::Result<TriggeredFiring> firing_for_trigger(const Recording& recording, const KeyState& state,
+                                                 crdt::WallTime time, const std::string& severity) {
   crdt::WallTime start =
       std::max<crdt::WallTime>(std::chrono::floor<std::chrono::minutes>(time), state.end + kTick);
   for (auto listing = state.listings.rbegin(); listing != state.listings.rend(); ++listing) {
-    const auto incident = ChannelId::from_name(listing->incident);
-    if (listing->start <= state.end || !incident) continue;
-    const auto episode = load_episode(context, *incident);
-    if (!episode) return episode.error();
-    const auto closed_at = *episode ? (*episode)->closed_at : std::nullopt;
-    if (!closed_at) return listing->start;
-    auto group = load_group(context, listing->group);
-    if (!group) return group.error();
-    const Episode* open = group->open_episode();
-    if (open != nullptr && open->firings.contains(listing->id())) return listing->start;
-    start = std::max({start, listing->start + kTick, in_whole_ticks(*closed_at) + kTick});
+    if (listing->start <= state.end) continue;
+    const auto is_open = is_in_open_incident(recording.context, *listing, start);
+    if (!is_open) return is_open.error();
+    if (*is_open && !is_more_severe(recording.settings, severity, listing->severity))
+      return TriggeredFiring{listing->start, listing->severity, false};
+    start = std::max(start, listing->start + kTick);
   }
-  return start;
+  return TriggeredFiring{start, severity};
 }
 
 crdt::Result<Receipt> receive_trigger(const Intake& intake, const AlertEvent& event,
                                       const KeyState& state) {
-  FeatureContext& context = intake.recording.context;
-  const std::string& actor = intake.recording.actor;
+  const Recording& recording = intake.recording;
   const crdt::WallTime time = time_of_event(intake, event);
   if (event.time && time < state.end) return Receipt{IntakeAction::kRepeated};
-  const auto start = start_for_trigger(context, state, time);
-  if (!start) return start.error();
-  Alert alert = alert_of(event, std::string_view(actor).substr(kAlertActorPrefix.size()));
-  alert.id = {*start, crdt::request_id_of({state.key}).high};
+  Alert alert = alert_of(event, std::string_view(recording.actor).substr(kAlertActorPrefix.size()));
+  const Severity* severity =
+      severity_for(recording.settings, intake.rules.rule_for(alert.labels), alert.labels);
+  const auto firing =
+      firing_for_trigger(recording, state, time, severity == nullptr ? "" : severity->name);
+  if (!firing) return firing.error();
+  // A sender's retry must not open an incident after a person has closed the first.
+  const auto is_retried = [&](const Listing& one) {
+    return one.triggered == time &&
+           !is_more_severe(recording.settings, firing->severity, one.severity);
+  };
+  if (event.time && firing->is_new && std::ranges::any_of(state.listings, is_retried))
+    return Receipt{IntakeAction::kRepeated};
+  alert.id = {firing->start, crdt::request_id_of({state.key}).high};
   alert.since = time;
   auto receipt = receive(
       intake, {.group_key = state.key, .group_labels = {}, .alerts = {alert}, .repeats = false});
-  if (!receipt || !receipt->incident || intake.recording.dry_run) return receipt;
+  if (!receipt || !receipt->incident || recording.dry_run) return receipt;
   const bool summarized = !receipt->summary.empty();
-  const Severity* severity =
-      severity_for(intake.recording.settings, intake.rules.rule_for(alert.labels), alert.labels);
-  const Listing listing{*start,
-                        (summarized ? summary_entry(receipt->group, *start) : alert.id).fingerprint,
-                        summarized ? receipt->summary : receipt->group,
-                        receipt->incident->name(),
-                        actor,
-                        std::max({time, *start, state.triggered()}),
-                        severity == nullptr ? "" : severity->name};
-  if (!store_listing(context, state, listing)) return event_not_stored();
+  const Listing listing{
+      firing->start,
+      (summarized ? summary_entry(receipt->group, firing->start) : alert.id).fingerprint,
+      summarized ? receipt->summary : receipt->group,
+      receipt->incident->name(),
+      recording.actor,
+      std::max({time, firing->start, state.triggered()}),
+      firing->severity};
+  if (!store_listing(recording.context, state, listing)) return event_not_stored();
   return receipt;
 }
 

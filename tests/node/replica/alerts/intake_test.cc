@@ -1,19 +1,12 @@
 // Alerts in a cluster whose peers reach each other.
-#include <fstream>
-
 #include "slack/alerts/intake.h"
 #include "slack/alerts/storm.h"
 #include "slack/alerts/unmatched.h"
 #include "tests/node/replica/alerts/desk.h"
-#include "tests/support/places.h"
+#include "tests/support/alert_samples.h"
 
 namespace tests::alerts {
 namespace {
-
-std::string alert_sample(const std::string& name) {
-  std::ifstream in(std::string(source_dir()) + "/tests/fuzz/corpus/alerts/" + name + ".json");
-  return {std::istreambuf_iterator<char>(in), {}};
-}
 
 std::size_t leaves_under(Desk& desk, const std::string& prefix) {
   node::MemoryStore store = desk.cluster.placed(0);
