@@ -24,9 +24,9 @@ constexpr std::string_view kGiveUp =
 // The admin route whose answer waits for a change.
 constexpr std::string_view kLongPollPath = "/api/v1/changes";
 
-// A query can hold a token or an authorization code, also if the path is mistyped.
+// A query can hold a token or an authorization code, also if the path or the "?" is mistyped.
 std::string logged_request_line(const HttpRequest& request) {
-  return request.method + " " + request.target.substr(0, request.target.find('?'));
+  return request.method + " " + request.target.substr(0, request.target.find_first_of("?&="));
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include "slack/text/ascii.h"
 #include "tests/cluster/balancer.h"
 #include "tests/cluster/cluster.h"
+#include "tests/support/places.h"
 
 namespace {
 
@@ -44,6 +45,14 @@ struct ConsoleBehindTls : testing::Test {
     return curl.output();
   }
 
+  std::string new_routing_key() {
+    const nlohmann::json grant{{"name", "pd"}, {"role", "alerts"}, {"routing_key", true}};
+    std::string key =
+        cluster.peers().admin(1).ask("POST", "/api/v1/tokens", grant).value()["token"];
+    EXPECT_EQ(cluster.settle(), "");
+    return key;
+  }
+
   static int peer_of(const std::string& response) {
     const std::string name = "x-muster-peer: ";
     const std::size_t at = response.find(name);
@@ -65,7 +74,7 @@ TEST_F(ConsoleBehindTls, PublishesOnlyTheConsoleAndKeepsASessionThroughTheLossOf
   const std::string bearer = "Authorization: Bearer " + token;
   for (const char* path : {"/status", "/readyz", "/uix", "/api/v1", "//status", "/ui/../status",
                            "/api/v1/../../status", "/api/v1/%2e%2E/.%2e/status", "/ui/..%2fstatus",
-                           "/ui/..\\status", "/ui/.."}) {
+                           "/ui/..\\status", "/ui/..", "/v2/../status"}) {
     const std::string response = fetch(path, {"-H", bearer});
     EXPECT_THAT(response, StartsWith("HTTP/2 404")) << path;
     EXPECT_EQ(peer_of(response), 0) << path << " reached a peer";
@@ -95,6 +104,33 @@ TEST_F(ConsoleBehindTls, PublishesOnlyTheConsoleAndKeepsASessionThroughTheLossOf
   EXPECT_THAT(moved, ContainsRegex("set-cookie: muster_peer=[^\r]*HttpOnly; Secure"));
   EXPECT_TRUE(proxy->wait_until(first, false));
   for (int i = 0; i < 3; ++i) EXPECT_EQ(peer_of(fetch("/api/v1/session")), peer_of(moved));
+}
+
+TEST_F(ConsoleBehindTls, TakesEventsFromCurlAndFromPagerDutysOwnClient) {
+  const std::string key = new_routing_key();
+  const std::string body = R"({"title": "Backup failed", "message": "Backup failed"})";
+  EXPECT_THAT(fetch("/v2/alerts?apiKey=" + key, {"--json", body}),
+              testing::StartsWith("HTTP/2 202"));
+  // Like Amazon SNS, curl then sends the password only after a challenge.
+  EXPECT_THAT(fetch("/api/v1/alerts/generic", {"--anyauth", "-u", "sns:" + key, "--json", body}),
+              testing::AllOf(testing::StartsWith("HTTP/2 401"), testing::HasSubstr("opened")));
+
+  const auto home = std::filesystem::path(tests::muster_binary()).parent_path() / "pdjs";
+  tests::Process install(
+      {tests::source_dir() + "/tests/support/npm_install.sh", home, "@pagerduty/pdjs@2.2.4"});
+  if (install.finish(std::chrono::minutes(10)) != 0 && std::getenv("CI") == nullptr) {
+    GTEST_SKIP() << "npm cannot install @pagerduty/pdjs: " << install.output();
+  }
+  // One peer takes all events, so that each finds the previous one.
+  for (const int peer : {2, 3}) cluster.peers().kill(peer);
+  ASSERT_TRUE(proxy->wait_until(2, false) && proxy->wait_until(3, false));
+  ASSERT_TRUE(proxy->wait_until(1, true));
+  tests::Process client({"/usr/bin/env", "NODE_EXTRA_CA_CERTS=" + pem, "node",
+                         tests::source_dir() + "/tests/cluster/incident/pagerduty_client.mjs", home,
+                         origin.substr(origin.rfind(':') + 1), key});
+  EXPECT_EQ(client.finish(), 0);
+  EXPECT_THAT(client.output(), testing::HasSubstr("trigger: opened\ntrigger: repeated\n"
+                                                  "acknowledge: repeated\nresolve: updated\n"));
 }
 
 }  // namespace

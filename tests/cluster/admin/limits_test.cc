@@ -1,6 +1,7 @@
 // Large bodies against a real peer: each is refused, and the peer's memory stays small.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sys/resource.h>
 
 #include <fstream>
 
@@ -39,16 +40,30 @@ struct LargeBodies : testing::Test {
     return client.read_answer();
   }
 
+  // Returns a field of the peer's /proc/PID/status.
+  std::size_t memory_kib(const std::string& field) {
+    std::ifstream status("/proc/" + std::to_string(peers->pid_of(1)) + "/status");
+    std::string word;
+    while (status >> word && word != field) {
+    }
+    std::size_t kib = 0;
+    EXPECT_TRUE(status >> kib);
+    return kib;
+  }
+
+  // Makes allocations fail once the peer has grown by this much.
+  void cap_growth([[maybe_unused]] std::size_t mib) {
+#ifndef MUSTER_SANITIZE
+    const rlim_t bytes = (memory_kib("VmData:") << 10) + (mib << 20);
+    const rlimit limit{bytes, bytes};
+    ASSERT_EQ(::prlimit(peers->pid_of(1), RLIMIT_DATA, &limit, nullptr), 0);
+#endif
+  }
+
   void expect_peak_below([[maybe_unused]] std::size_t mib) {
     EXPECT_TRUE(peers->running(1));
 #ifndef MUSTER_SANITIZE  // A sanitizer keeps freed memory.
-    std::ifstream status("/proc/" + std::to_string(peers->pid_of(1)) + "/status");
-    std::string word;
-    while (status >> word && word != "VmHWM:") {
-    }
-    std::size_t kib = 0;
-    ASSERT_TRUE(status >> kib);
-    EXPECT_LT(kib >> 10, mib);
+    EXPECT_LT(memory_kib("VmHWM:") >> 10, mib);
 #endif
   }
 
@@ -78,6 +93,39 @@ TEST_F(LargeBodies, RoutesWithLargeLimitsBuildNoLargeTree) {
         << line;
   }
   expect_peak_below(256);
+}
+
+TEST_F(LargeBodies, EventsThatAreTooLargeDeepOrWideAreRefusedWithAndWithoutAToken) {
+  cap_growth(64);
+  const auto send_anonymously = [&](const std::string& line, std::size_t length,
+                                    const std::string& body) {
+    tests::RawClient client(peers->admin(1).address());
+    client.send(line + " HTTP/1.1\r\nHost: x\r\nContent-Length: " + std::to_string(length) +
+                "\r\n\r\n" + body);
+    return client.read_answer();
+  };
+  const std::pair<std::string, const char*> bodies[] = {
+      {R"({"title":)" + std::string(500'000, '['), "nested more than 128 levels"},
+      {filled(R"({"title":[)", "{}", "]}", 500'000), "more than 50000 JSON values"}};
+  for (const char* line : {"POST /v2/enqueue", "POST /v2/alerts", "POST /api/v1/alerts/generic"}) {
+    SCOPED_TRACE(line);
+    // The refusal comes before any of the body is sent.
+    EXPECT_THAT(send_anonymously(line, 1 << 30, ""), StartsWith("HTTP/1.1 413 "));
+    EXPECT_THAT(send(line, std::string(15 << 20, '[')), StartsWith("HTTP/1.1 413 "));
+    for (const auto& [body, cause] : bodies) {
+      EXPECT_THAT(send(line, body), AllOf(StartsWith("HTTP/1.1 400 "), HasSubstr(cause)));
+      EXPECT_THAT(
+          send_anonymously(line, body.size(), body),
+          StartsWith(line == std::string("POST /v2/enqueue") ? "HTTP/1.1 401 " : "HTTP/1.1 413 "));
+    }
+  }
+  // JSON within a string has the same limits, beyond which it stays text.
+  for (const std::string& inner :
+       {std::string(1'000'000, '['), filled("[", "{}", "]", 1'000'000)}) {
+    EXPECT_THAT(send("POST /api/v1/alerts/cloudwatch", R"({"Message":")" + inner + "\"}"),
+                StartsWith("HTTP/1.1 200 "));
+  }
+  expect_peak_below(128);
 }
 
 }  // namespace

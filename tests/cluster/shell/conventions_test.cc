@@ -36,7 +36,7 @@ TEST(ShellCompletion, OffersCommandsOptionsAndChoices) {
   EXPECT_EQ(bash_offers("completion ''"), "bash zsh fish\n");
   EXPECT_EQ(bash_offers("admins grant ann --role re"), "reader responder\n");
   EXPECT_EQ(bash_offers("admins grant ann --role = op"), "operator\n");
-  EXPECT_EQ(bash_offers("admins grant ann --json --ro"), "--role\n");
+  EXPECT_EQ(bash_offers("admins grant ann --json --ro"), "--role --routing-key\n");
   EXPECT_EQ(bash_offers("status --config ''"), "\n");  // Bash then offers files.
   EXPECT_EQ(bash_offers("nonsense x"), "\n");
 }

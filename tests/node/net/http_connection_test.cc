@@ -40,13 +40,15 @@ TEST_F(HttpConnectionTest, SendsExtraHeadersExceptUnsafeOnes) {
                              testing::Not(HasSubstr("unsafe"))));
 }
 
-TEST_F(HttpConnectionTest, DoesNotLogTheQueryOfAnOauthCallback) {
+TEST_F(HttpConnectionTest, LogsNoQueryBecauseItCanHoldACodeOrAToken) {
   get("/slack/oauth/callback?code=secret");
-  get("/personas?team=T1");
+  get("/mistyped?token=secret");
+  get("/mistyped&token=secret");
   loop.stop();
-  ASSERT_EQ(loop.notices.size(), 2U);
+  ASSERT_EQ(loop.notices.size(), 3U);
   EXPECT_EQ(loop.notices[0].text, "GET /slack/oauth/callback 200 0 bytes");
-  EXPECT_EQ(loop.notices[1].text, "GET /personas?team=T1 200 0 bytes");
+  EXPECT_EQ(loop.notices[1].text, "GET /mistyped 200 0 bytes");
+  EXPECT_EQ(loop.notices[2].text, "GET /mistyped 200 0 bytes");
 }
 
 }  // namespace

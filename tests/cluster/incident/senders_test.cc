@@ -1,0 +1,175 @@
+// Real senders of events against real peers.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <nlohmann/json.hpp>
+
+#include "slack/text/ascii.h"
+#include "slack/text/base64.h"
+#include "tests/cluster/cluster.h"
+#include "tests/support/alert_samples.h"
+#include "tests/support/deployment.h"
+
+namespace {
+
+struct RealAlertmanager : testing::Test {
+  static constexpr const char* kProgram = "/usr/bin/prometheus-alertmanager";
+
+  void SetUp() override {
+    if (!std::filesystem::exists(kProgram) && std::getenv("CI") == nullptr)
+      GTEST_SKIP() << "prometheus-alertmanager is not installed";
+    ASSERT_EQ(cluster.problem(), "");
+    const std::string file = scratch.path() / "key";
+    tests::run_muster({"admins", "grant", "am", "--role", "alerts", "--routing-key", "--to", file,
+                       "--wait", "all", "--timeout", "60s", "--config",
+                       cluster.peers().folder_of(1) / "config.json"});
+    key = slack::trim(node::read_text_file(file).value().text);
+  }
+
+  std::string url_of(int peer) {
+    return "http://" + node::cli::loopback_address(cluster.peers().admin_port(peer));
+  }
+
+  // Starts Alertmanager with one receiver, which gets each group again every second.
+  void start(nlohmann::json receiver) {
+    receiver["name"] = "muster";
+    // The global addresses replace the vendors', which are the defaults.
+    const nlohmann::json config{
+        {"global", {{"pagerduty_url", url_of(1)}, {"opsgenie_api_url", url_of(1)}}},
+        {"route", nlohmann::json::parse(R"({"receiver": "muster", "group_by": ["alertname"],
+            "group_wait": "0s", "group_interval": "1s", "repeat_interval": "1ms"})")},
+        {"receivers", nlohmann::json::array({receiver})}};
+    const std::string file = scratch.path() / "alertmanager.yml";
+    node::replace_file(file, config.dump()).value();
+    port = node::cli::free_loopback_ports(1).value().front();
+    manager.emplace(std::vector<std::string>{
+        kProgram, "--config.file=" + file, "--storage.path=" + scratch.path().string(),
+        "--web.listen-address=" + node::cli::loopback_address(port), "--cluster.listen-address="});
+    ASSERT_TRUE(manager->read_until("Listening on")) << manager->output();
+  }
+
+  // Reports an alert, as Prometheus does.
+  void report(const std::string& name, bool ended) const {
+    nlohmann::json alert{
+        {"labels", {{"alertname", name}, {"severity", "critical"}, {"team", "db"}}},
+        {"annotations", {{"summary", "Only 1% is free"}}},
+        {"startsAt", "2020-03-01T14:00:00Z"}};
+    if (ended) alert["endsAt"] = "2020-03-01T15:00:00Z";
+    const auto answer = node::HttpClient("127.0.0.1", port, tests::Cluster::kPatience)
+                            .call({"POST",
+                                   "/api/v2/alerts",
+                                   {{"Content-Type", "application/json"}},
+                                   nlohmann::json::array({alert}).dump()});
+    ASSERT_EQ(answer.value().status, 200) << answer->body;
+  }
+
+  nlohmann::json read(int peer, const std::string& path) {
+    return cluster.peers().admin(peer).ask("GET", path).value();
+  }
+
+  // The receiver must name peers 1 and 2. Peer 3 learns everything from them.
+  void expect_one_incident(const nlohmann::json& receiver) {
+    ASSERT_NO_FATAL_FAILURE(start(receiver));
+    report("DiskFull", false);
+    ASSERT_TRUE(tests::poll_until([&] {
+      return read(1, "/status")["counters"]["alert_deliveries"] >= 3 &&
+             read(2, "/status")["counters"]["alert_deliveries"] >= 3;
+    })) << read(1, "/status")["refused_alerts"];
+    report("DiskFull", true);
+    nlohmann::json incidents;
+    std::string timeline;
+    ASSERT_TRUE(tests::poll_until([&] {
+      incidents = read(3, "/api/v1/incidents")["incidents"];
+      if (incidents.size() != 1) return false;
+      timeline = read(3, "/api/v1/incidents/" + incidents[0].value("id", "") + "/timeline").dump();
+      return tests::count_of(timeline, "as resolved") == tests::count_of(timeline, "as firing") &&
+             tests::count_of(timeline, "as firing") > 0;
+    })) << incidents
+        << timeline;
+    EXPECT_THAT(incidents[0].value("title", ""), testing::HasSubstr("DiskFull"));
+    EXPECT_EQ(incidents[0]["severity"]["name"], "1");
+    EXPECT_THAT(timeline, testing::AllOf(testing::HasSubstr("Only 1% is free"),
+                                         testing::HasSubstr("team=db")));
+    ASSERT_EQ(cluster.settle(), "");
+    for (int peer = 1; peer <= 3; ++peer) {
+      EXPECT_EQ(read(peer, "/api/v1/incidents")["incidents"].size(), 1U);
+      EXPECT_THAT(read(peer, "/status")["refused_alerts"], testing::IsEmpty());
+    }
+  }
+
+  tests::Cluster cluster;
+  tests::TemporaryFolder scratch;
+  std::string key;
+  std::uint16_t port = 0;
+  std::optional<tests::Process> manager;
+};
+
+TEST_F(RealAlertmanager, AsPagerDutyTriggersRepeatsAndResolvesThroughTwoPeers) {
+  EXPECT_EQ(key.size(), 32U);
+  expect_one_incident({{"pagerduty_configs",
+                        {{{"url", url_of(1) + "/v2/enqueue"}, {"routing_key", key}},
+                         {{"url", url_of(2) + "/v2/enqueue"}, {"routing_key", key}}}}});
+}
+
+TEST_F(RealAlertmanager, AsOpsgenieCreatesRepeatsAndClosesThroughTwoPeers) {
+  expect_one_incident(
+      {{"opsgenie_configs",
+        {{{"api_url", url_of(1)}, {"api_key", key}}, {{"api_url", url_of(2)}, {"api_key", key}}}}});
+}
+
+TEST_F(RealAlertmanager, ItsWatchdogFeedsAHeartbeatUntilItEnds) {
+  const auto file = nlohmann::json::parse(
+      R"({"heartbeats": {"watchdog": {"every": "1s", "grace": "3s", "title": "No Watchdog"}}})");
+  const nlohmann::json webhook{
+      {"url", url_of(1) + "/api/v1/alerts/heartbeats/watchdog"},
+      {"http_config", {{"basic_auth", {{"username", "am"}, {"password", key}}}}}};
+  ASSERT_NO_FATAL_FAILURE(start({{"webhook_configs", nlohmann::json::array({webhook})}}));
+  ASSERT_TRUE(cluster.peers().admin(1).ask("POST", "/apply?wait=all&timeout=60s", file));
+  report("Watchdog", false);
+  const auto state = [&] { return read(2, "/api/v1/heartbeats")["heartbeats"][0]["state"]; };
+  ASSERT_TRUE(tests::poll_until([&] { return state() == "ok"; }));
+  report("Watchdog", true);
+  ASSERT_TRUE(tests::poll_until([&] {
+    return state() == "missing" &&
+           read(2, "/api/v1/incidents").dump().find("No Watchdog") != std::string::npos;
+  }));
+}
+
+TEST(SendersToken, ReachesNoFileOfAPeerThatLogsAtDebugLevel) {
+  const tests::TemporaryFolder folder;
+  const auto peers = node::cli::DemoCluster::create(
+                         {.folder = folder.path(), .binary = tests::muster_binary(), .peers = 1})
+                         .value();
+  peers->add_settings({{"log", {{"level", "debug"}}}});
+  ASSERT_TRUE(peers->start(1));
+  const nlohmann::json grant{{"name", "am"}, {"role", "alerts"}, {"routing_key", true}};
+  const std::string key = peers->admin(1).ask("POST", "/api/v1/tokens", grant).value()["token"];
+  const std::string basic = slack::to_base64("am:" + key);
+  const std::string generic = tests::alert_sample("generic");
+  const std::string event =
+      tests::changed_sample("pagerduty", nlohmann::json{{"routing_key", key}}.dump()).dump();
+  const std::pair<node::HttpCall, int> calls[] = {
+      {{"POST", "/api/v1/alerts/generic?token=" + key, {}, generic}, 200},
+      {{"POST", "/api/v1/alerts/generic", {{"Authorization", "Basic " + basic}}, generic}, 200},
+      {{"POST", "/v2/enqueue", {}, event}, 202},
+      {{"POST", "/v2/enqueue", {}, event.substr(0, event.size() - 2)}, 400},
+      {{"POST", "/v2/alerts?apiKey=" + key, {}, "{}"}, 400},
+      {{"POST", "/api/v1/alerts/unknown?token=" + key, {}, generic}, 404},
+      {{"POST", "/api/v1/alerts/generic&token=" + key, {}, generic}, 401},
+      {{"GET", "/api/v1/alerts/heartbeats/unknown?token=" + key, {}, ""}, 404},
+      {{"POST", "/api/v1/alert/generic?token=" + key, {}, generic}, 401},
+      {{"POST", "/api/v1/alerts/generic?token=" + key, {}, std::string(2 << 20, ' ')}, 413}};
+  for (const auto& [call, status] : calls) {
+    node::HttpClient client("127.0.0.1", peers->admin_port(1), tests::Cluster::kPatience);
+    EXPECT_EQ(client.call(call).value().status, status) << call.target;
+  }
+  EXPECT_EQ(peers->send(1, calls[0].first).value().status, 404) << "on Slack's listener";
+  EXPECT_THAT(peers->status_text(1).value(), testing::Not(testing::HasSubstr(key)));
+  ASSERT_TRUE(peers->stop(1));
+  EXPECT_THAT(node::read_text_file(peers->folder_of(1) / "log").value().text,
+              testing::HasSubstr("POST /api/v1/alerts/generic"));
+  tests::Process grep({"/bin/grep", "-raF", "-e", key, "-e", basic, folder.path()});
+  EXPECT_EQ(grep.finish(), 1) << grep.output();
+}
+
+}  // namespace
