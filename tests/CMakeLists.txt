@@ -102,6 +102,11 @@ foreach(name stack monitoring)
   set_tests_properties(deploy.${name} PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
 endforeach()
 
+# Applies the AWS modules to moto and runs their peers. It mostly waits, so it starts first.
+add_test(NAME deploy.aws COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/deploy/aws/run.sh
+                                 ${CMAKE_CURRENT_BINARY_DIR}/aws_tools $<TARGET_FILE:muster>)
+set_tests_properties(deploy.aws PROPERTIES LABELS slow TIMEOUT 1200 SKIP_RETURN_CODE 77 COST 300)
+
 # Checks the app manifest against Slack's types, which npm fetches once.
 add_test(NAME app.manifest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cluster/app/manifest_types.sh
                                    $<TARGET_FILE:muster> ${CMAKE_CURRENT_BINARY_DIR}/manifest_types)

@@ -12,11 +12,13 @@ install(FILES ${completion}/muster.fish DESTINATION share/fish/vendor_completion
 install(FILES README.md ARCHITECTURE.md CONTRIBUTING.md LICENSE ${deploy}/debian/copyright
         DESTINATION share/doc/muster)
 install(DIRECTORY docs DESTINATION share/doc/muster)
-install(FILES ${deploy}/haproxy.cfg ${deploy}/kubernetes.yaml ${deploy}/iam-policy.json
+install(FILES ${deploy}/haproxy.cfg ${deploy}/kubernetes.yaml
               ${deploy}/gitea-bridge.mjs ${deploy}/Containerfile ${deploy}/compose.yaml
               ${deploy}/compose-haproxy.cfg ${deploy}/prometheus-alerts.yaml
               ${deploy}/grafana-dashboard.json
         DESTINATION share/doc/muster/node/deploy)
+install(DIRECTORY ${deploy}/aws DESTINATION share/doc/muster/node/deploy
+        PATTERN ".terraform*" EXCLUDE PATTERN "*.tfstate*" EXCLUDE)
 
 # Debian wants these compressed, without a time in them.
 foreach(text "muster.1:man/man1" "debian/changelog:doc/muster")
