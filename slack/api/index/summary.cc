@@ -39,7 +39,7 @@ void summarize_pages(const crdt::Document& document, bool open, IncidentSummary&
         if (reached.insert(user).second) summary.paged.push_back({user, step.at});
       }
     }
-    if (open && page.awaits_answer()) {
+    if (open && page.waiting() && !page.hold) {
       waited_for.merge(reached);
       summary.last_paged = page.start.at;
     }
