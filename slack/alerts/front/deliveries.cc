@@ -82,8 +82,9 @@ class DeliveryRequest {
   crdt::Result<void> read_body() {
     if (is_group()) {
       auto payload = parse_payload(request_.body);
-      if (payload) payload_ = *std::move(payload);
-      return error_of(payload);
+      if (!payload) return payload.error();
+      payload_ = *std::move(payload);
+      return {};
     }
     auto event = read_event();
     if (!event) return event.error();
