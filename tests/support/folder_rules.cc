@@ -34,7 +34,8 @@ const std::vector<std::string_view> kFolderOrder = {
 
     "node/core", "node/state", "node/findings", "node/audit", "node/feed", "node/admin",
     "node/web", "node/replica", "node/engine", "node/os", "node/process", "node/disk", "node/net",
-    "node/s3", "node/picture", "node/telemetry", "node/socket", "node/config", "node/backup",
+    "node/s3", "node/picture/heif", "node/picture", "node/telemetry", "node/socket",
+    "node/config", "node/backup",
     "node/backup/s3", "node/server", "node/cli/common", "node/cli/diagnose", "node/cli/cluster",
     "node/cli/data", "node/cli/app", "node/cli/setup", "node/cli/bootstrap", "node/cli/program",
     "node", "node/demo/harness", "node/demo/prompt", "node/demo/browser", "node/demo",
