@@ -94,12 +94,13 @@ add_test(NAME deploy.kubernetes COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/deploy/
                                         ${CMAKE_CURRENT_BINARY_DIR}/kubernetes)
 set_tests_properties(deploy.kubernetes PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
 
-# Runs the commands of the Compose file and the Kubernetes manifest, and checks the alert rules and
-# the dashboard against running peers.
+# Runs the Compose file and the Kubernetes manifest under podman, and checks the alert rules and the
+# dashboard against running peers.
 foreach(name stack monitoring)
   add_test(NAME deploy.${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/node/deploy/${name}.sh
                                        ${CMAKE_CURRENT_BINARY_DIR}/deploy $<TARGET_FILE:muster>)
-  set_tests_properties(deploy.${name} PROPERTIES LABELS slow TIMEOUT 600 SKIP_RETURN_CODE 77)
+  set_tests_properties(deploy.${name} PROPERTIES LABELS slow TIMEOUT 600 COST 100
+                                                 SKIP_RETURN_CODE 77)
 endforeach()
 
 # Applies the AWS modules to moto and runs their peers. It mostly waits, so it starts first.

@@ -48,8 +48,6 @@ test_packages='
 chromium|chromium-browser: opens the web console and the pages that muster-sim draws
 curl: follows a watch
 faketime: sets the clocks of single processes
-haproxy: the load balancer of the rolling restart
-iproute2: connects the containers of the deployment tests
 promtool|prometheus: tests the alert rules
 prometheus-alertmanager: delivers an alert
 strace: makes the disk of a process fail'
@@ -70,9 +68,15 @@ mmdebstrap: creates the base system of the image
 buildah: builds the image
 uidmap: lets both run without root'
 
-image_check_packages='
-haproxy: the load balancer of the Compose file
-iproute2: connects the containers'
+container_packages='
+podman: runs the containers of the deployment tests
+runc: starts containers for podman
+netavark: connects the containers
+iptables: the firewall of netavark on Debian 12
+nftables: the firewall of netavark on Debian 13
+aardvark-dns: resolves the names of the containers
+iproute2: sets up the private networks of the deployment tests
+haproxy: the load balancer of the Compose file and of the rolling restart'
 
 gcc_packages='
 g++: compiles the optimized programs'
@@ -131,7 +135,7 @@ need() {
 }
 
 need_test_packages() {
-  need "$test_packages"
+  need "$test_packages" "$container_packages"
   need_node
 }
 

@@ -1,11 +1,10 @@
 #!/usr/bin/env bash
-# Checks a built image: its contents, and that it runs compose.yaml and kubernetes.yaml as a
-# non-root user on a read-only file system. `./run image --check` calls this.
+# Checks a built image: its contents, and that podman runs compose.yaml and kubernetes.yaml from
+# it. This needs root. `./run image --check` calls this.
 #
 # Usage: image.sh FOLDER, where FOLDER holds muster.tar
 set -euo pipefail
 
-[[ $EUID -eq 0 ]] || exec buildah unshare -- "$0" "$@"
 here=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")" && pwd)
 folder=$(realpath -- "$1")
 work=$(mktemp -d "$folder/check.XXXXXX")
@@ -16,6 +15,7 @@ fail() {
   exit 1
 }
 
+[[ $EUID -eq 0 ]] || fail "run this check as root"
 container=$(builder from --quiet "docker-archive:$folder/muster.tar")
 root=$(builder mount "$container")
 builder inspect "$container" >"$work/config.json"
@@ -31,4 +31,4 @@ done
 [[ -x $root/usr/bin/muster-bench ]] || fail "it lacks muster-bench"
 [[ ! -e $root/usr/lib/systemd/systemd ]] || fail "it contains systemd"
 
-"$here/stack.sh" "$folder/modules" "$root" "$work/config.json"
+"$here/stack.sh" "$folder/modules" "$root/usr/bin/muster" "$folder/muster.tar"
