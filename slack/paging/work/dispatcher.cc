@@ -6,6 +6,7 @@
 
 #include "crdt/base/planted.h"
 #include "slack/oncall/roster.h"
+#include "slack/paging/work/steps.h"
 #include "slack/paging/work/transmit.h"
 #include "slack/work/queue.h"
 
@@ -130,6 +131,18 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   if (!(listed || roster.incomplete()) || !add_to(bundle, *found, recipient)) {
     return {Kind::kWithhold};
   }
+  const Maintenance maintenance(context_);
+  const auto hold_of = [&](const FoundPage& one) {
+    return one.page ? hold_due(*one.page, maintenance, context_.cluster_time()) : std::nullopt;
+  };
+  // The escalator may not have held the page yet. Only a held page is sent again after the window.
+  if (const auto hold = hold_of(*found); hold && found->page) {
+    const bool held =
+        store_.change(found->incident, page_path(queued.ref.page, "held"), kPagerActor,
+                      [&](Draft& draft) { hold_page(draft, *found->page, *hold); });
+    if (held) return {Kind::kWithhold};
+    return {.kind = Kind::kPostpone, .until = now + work::kPollEvery};
+  }
   if (const auto wait = wait_for_cap(context_, recipient)) {
     record_failure(bundle, recipient, "the limit for 15 minutes has been reached", false);
     return {.kind = Kind::kPostpone, .until = now + *wait};
@@ -139,7 +152,8 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
   if (bundles && !pace_.admits(route, now)) return {Kind::kWait};
   for (const PageRef& other : queued_.at(route)) {
     if (!bundles || bundle.pages.size() == kBundledPagesMax) break;
-    if (const auto more = store_.find(other)) add_to(bundle, *more, recipient);
+    if (const auto more = store_.find(other); more && !hold_of(*more))
+      add_to(bundle, *more, recipient);
   }
   const bool signs_in = is_personal(recipient.contact) &&
                         addresses_.belongs_to(recipient.user, recipient.contact.address);

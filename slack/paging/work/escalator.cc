@@ -107,36 +107,24 @@ void Escalator::change_at(const Turn& turn, crdt::Instant due, const std::string
   queue_.wait_until(turn.incident, now + work::kPollEvery);
 }
 
-// Time does not go back for a page. Otherwise two peers with different clocks would hold and
-// release its alerts in turns.
 bool Escalator::apply_maintenance(const Turn& turn, const Maintenance& maintenance) {
   const Page& page = turn.page;
   const crdt::Instant now = context_.now().steady;
-  const crdt::WallTime time = std::max(
-      {context_.cluster_time(), page.start.at, page.hold ? page.hold->at : crdt::WallTime()});
+  const crdt::WallTime time = maintenance_time(page, context_.cluster_time());
   if (const auto next = maintenance.next_change(time); next && (page.hold || !page.exhausted)) {
     queue_.wait_until(turn.incident, std::min(steady_time_of(*next), now + kPageRecheckEvery));
   }
-  std::set<std::string> uncovered;
-  const Window* first_to_end = nullptr;
-  for (const auto& [name, labels] : page.firing_alerts) {
-    const Window* window = maintenance.covering(labels, time);
-    if (window == nullptr) {
-      uncovered.insert(name);
-    } else if (first_to_end == nullptr || window->end < first_to_end->end) {
-      first_to_end = window;
-    }
-  }
-  if (!page.hold) {
-    if (first_to_end == nullptr || !uncovered.empty()) return false;
-    if (crdt::planted(crdt::Bug::kMaintenanceHoldsFirstStepOnly) && !page.steps.empty())
-      return false;
-    const PageHold hold{time, first_to_end->end, first_to_end->id};
+  if (const auto hold = hold_due(page, maintenance, time)) {
     change_at(turn, now, page_path(page.id, "held"), kPagerActor,
-              [&](Draft& draft) { hold_page(draft, page, hold); });
+              [&](Draft& draft) { hold_page(draft, page, *hold); });
     return true;
   }
+  if (!page.hold) return false;
   withdraw_pushes(turn);
+  std::set<std::string> uncovered;
+  for (const auto& [name, labels] : page.firing_alerts) {
+    if (maintenance.covering(labels, time) == nullptr) uncovered.insert(name);
+  }
   if (uncovered.empty() || crdt::planted(crdt::Bug::kHeldPageNeverReleased)) return true;
   // The page can reach this peer before its window does.
   const bool known = maintenance.find(page.hold->window) != nullptr;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "crdt/base/planted.h"
 #include "crdt/document/path.h"
 #include "slack/feature/packed.h"
 #include "slack/incident/change/page_changes.h"
@@ -94,6 +95,25 @@ void page_again(Draft& draft, const Page& page) {
           draft.edit().write(page_path(id, part, crdt::unescape_part(name)), leaves.front().value);
         });
   }
+}
+
+crdt::WallTime maintenance_time(const Page& page, crdt::WallTime now) {
+  return std::max({now, page.start.at, page.hold ? page.hold->at : crdt::WallTime()});
+}
+
+std::optional<PageHold> hold_due(const Page& page, const Maintenance& maintenance,
+                                 crdt::WallTime now) {
+  if (page.hold) return std::nullopt;
+  if (crdt::planted(crdt::Bug::kMaintenanceHoldsFirstStepOnly) && !page.steps.empty())
+    return std::nullopt;
+  const crdt::WallTime time = maintenance_time(page, now);
+  std::optional<PageHold> hold;
+  for (const auto& [name, labels] : page.firing_alerts) {
+    const Window* window = maintenance.covering(labels, time);
+    if (window == nullptr) return std::nullopt;
+    if (!hold || window->end < hold->until) hold = {time, window->end, window->id};
+  }
+  return hold;
 }
 
 void hold_page(Draft& draft, const Page& page, const PageHold& hold) {

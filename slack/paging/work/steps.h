@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 
+#include "slack/oncall/maintenance.h"
 #include "slack/oncall/roster.h"
 #include "slack/paging/work/page_store.h"
 
@@ -23,6 +24,12 @@ void begin_next_step(Draft& draft, const Page& page, const Policy& policy, Roste
 // Starts a page like one that has been acknowledged.
 void page_again(Draft& draft, const Page& page);
 
+// Returns the time at which windows are evaluated for the page. It does not go back. Otherwise two
+// peers with different clocks would hold and release the page's alerts in turns.
+[[nodiscard]] crdt::WallTime maintenance_time(const Page& page, crdt::WallTime now);
+// Returns a hold if the page has none, and windows cover all of its firing alerts.
+[[nodiscard]] std::optional<PageHold> hold_due(const Page& page, const Maintenance& maintenance,
+                                               crdt::WallTime now);
 void hold_page(Draft& draft, const Page& page, const PageHold& hold);
 // Moves some of a held page's firing alerts to a new page, which begins with the first step.
 void release_alerts(Draft& draft, const Page& page, const std::set<std::string>& alerts);
