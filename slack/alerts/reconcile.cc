@@ -105,7 +105,8 @@ bool reconcile_group(FeatureContext& context, const Settings& settings, const st
   apply_unmatched(context, recorder);
   const bool complete = report_unseen_firings(recorder, settings);
   for (const Episode& episode : recorder.group().episodes) {
-    if (crdt::planted(crdt::Bug::kSeverityNotRaised)) break;
+    recorder.end_in_pages(episode);
+    if (crdt::planted(crdt::Bug::kSeverityNotRaised)) continue;
     recorder.escalate(episode, {highest_severity(settings, episode)});
   }
   if (recorder.finish()) return complete;

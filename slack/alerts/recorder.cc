@@ -216,6 +216,21 @@ bool Recorder::end(const Ending& ending) {
   return listed;
 }
 
+void Recorder::end_in_pages(const Episode& episode) {
+  const auto has_ended = [&](const std::string& name) {
+    const auto firing = episode.firings.find(FiringId::from_text(name).value_or(FiringId{}));
+    return firing != episode.firings.end() && firing->second.end;
+  };
+  if (episode.closed_at || !episode.declared) return;
+  update(episode.incident.incident_key(), [&](crdt::Edit& edit) {
+    for (const Page& page : read_pages(edit.document())) {
+      for (const auto& [name, labels] : page.firing_alerts) {
+        if (has_ended(name)) edit.write(page_path(page.id, "over", name), "");
+      }
+    }
+  });
+}
+
 void Recorder::end_unlisted(Episode& episode) {
   note_once(episode, "all", EventType::kAlertResolved, "All alerts of the group");
   update(episode.incident.incident_key(),

@@ -68,6 +68,9 @@ class Recorder {
   void note_once(Episode& episode, const std::string& name, EventType type, std::string text);
   // Notes the end of each listed firing that it implies. Returns whether ending.id is listed.
   bool end(const Ending& ending);
+  // Ends the firings that have ended in pages that still have them. A peer that has not heard of an
+  // end can move the firing to a new page.
+  void end_in_pages(const Episode& episode);
   // Notes that the episode's unlisted firings have ended.
   void end_unlisted(Episode& episode);
   // Acknowledges the pages that are only about this firing.
