@@ -25,8 +25,9 @@ int per_minute(std::string_view method) {
   return 45;
 }
 
+// Callers name the configured token's workspace "" or "default" until they know it.
 std::string name_of(std::string_view installation, std::string_view method) {
-  return std::string(installation).append(" ").append(method);
+  return std::string(installation.empty() ? "default" : installation).append(" ").append(method);
 }
 
 Instant at(const std::map<std::string, Instant, std::less<>>& times, const std::string& name) {

@@ -58,6 +58,12 @@ TEST(RateBudget, AfterARefusalCallsResumeWithoutABurst) {
   EXPECT_GT(budget.next(Instant(2s), "T1", kChannelInfo, ""), Instant(3s));
 }
 
+TEST(RateBudget, ARefusalHoldsBothNamesOfTheDefaultWorkspace) {
+  RateBudget budget;
+  budget.refused("", kTestAuth, Instant(7s));
+  EXPECT_EQ(budget.next(Instant(), "default", kTestAuth, ""), Instant(7s));
+}
+
 TEST(RateBudget, SaysOneThingASecondInAChannel) {
   RateBudget budget;
   budget.spend(Instant(10s), "T1", kPostMessage, "C1");
