@@ -14,9 +14,11 @@ namespace {
 
 // The start of a request line, and of its action.
 constexpr std::pair<std::string_view, std::string_view> kAuditedRoutes[] = {
+    {"DELETE /api/v1/maintenance/", "maintenance.end"},
     {"DELETE /api/v1/sign-ins/", "signin.revoke"},
     {"POST /admins/grant", "token.grant"},
     {"POST /admins/revoke", "token.revoke"},
+    {"POST /api/v1/maintenance", "maintenance.start"},
     {"POST /apply", "config.apply"},
     {"POST /forget", "forget."},
     {"POST /import", "data.import"},
@@ -66,14 +68,14 @@ AuditLedger::Expected AuditLedger::expected_of(const std::string& action, int st
   const auto one_if = [](bool changed) { return changed ? Expected::kOne : Expected::kNone; };
   // An import that fails midway has changed the store, and a failed commit may be durable.
   if (status == 503 || (status == 409 && action == "data.import")) return Expected::kOptional;
-  if (status != 200) return Expected::kNone;
+  if (status / 100 != 2) return Expected::kNone;
   if (action == "token.revoke") return one_if(slack::string_at(body, "was") == "granted");
   if (action == "config.apply") return one_if(!slack::child(body, "changes").empty());
   if (action == "data.import") return one_if(slack::number_at(body, "changed") > 0);
   // These responses do not show whether the request repeated an earlier one.
   if (action == "forget." && slack::number_at(body, "tasks") == 0) return Expected::kOptional;
   if (action == "peer." || action == "peer.withdraw") return Expected::kOptional;
-  return Expected::kOne;
+  return action.starts_with("maintenance.") ? Expected::kOptional : Expected::kOne;
 }
 
 std::optional<std::string> AuditLedger::violation(

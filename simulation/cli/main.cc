@@ -82,6 +82,7 @@ Workloads
   --models 3     Operators apply, delete, replay and query read models under three names.
   --alerts 3     Three groups of alerts fire and resolve. Deliveries repeat on several peers.
   --pages 4      Four alerts a minute page two people, whose provider fails for some peers.
+                 Events with a key, heartbeats and maintenance windows come with them.
 
 Examples
   muster-sim --seed 7                            one run, with details

@@ -127,6 +127,13 @@ constexpr std::array<std::string_view, kMarks> kMarkNames{
     "a reminder was dropped in favor of another owner's",
     "a result differed after a record that no peer could repair",
     "a summary was left behind",
+    "a page was held from its start",
+    "a page was held after it had begun",
+    "an alert moved to a new page after its window",
+    "a heartbeat raised an alert",
+    "a heartbeat that kept arriving had no alert",
+    "the last event of a key was a resolution",
+    "the order of a key's last events was undecided",
 };
 
 std::string_view name_of(Mark mark) { return kMarkNames[static_cast<std::size_t>(mark)]; }

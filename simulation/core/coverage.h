@@ -138,9 +138,17 @@ enum class Mark {
   kReminderYielded,
   kResultKeptLostRecord,
   kSummaryOrphaned,
+  // Only runs with --pages reach these.
+  kPageHeldAtOnce,
+  kPageHeldMidway,
+  kPageReleased,
+  kHeartbeatMissed,
+  kHeartbeatQuietChecked,
+  kResolvedKeyChecked,
+  kKeyUndecided,
 };
 
-inline constexpr std::size_t kMarks = static_cast<std::size_t>(Mark::kSummaryOrphaned) + 1;
+inline constexpr std::size_t kMarks = static_cast<std::size_t>(Mark::kKeyUndecided) + 1;
 inline constexpr std::size_t kRequiredMarks = static_cast<std::size_t>(Mark::kUndoRevertedTwo);
 
 [[nodiscard]] std::string_view name_of(Mark mark);

@@ -1,36 +1,18 @@
 #include "simulation/paging/checks.h"
 
 #include <algorithm>
-#include <exception>
 
-#include "crdt/repository/repository.h"
-#include "simulation/plan/plan.h"
-#include "slack/incident/model/pages.h"
-#include "slack/incident/vocabulary/channel_key.h"
+#include "simulation/paging/requests.h"
 
 namespace simulation {
 namespace {
 
 // A request that began during a fault can end this much later, and its receipt must spread.
 constexpr Duration kPagingCalmAfter = 15s;
-
-// Returns none if the store cannot be read.
-std::vector<slack::incident::Page> pages_stored_on(Cluster& cluster, NodeIndex peer,
-                                                   const std::string& incident) {
-  std::vector<slack::incident::Page> pages;
-  node::Store& store = cluster.store(peer);
-  try {
-    crdt::Repository repository;
-    repository.use(store.begin());
-    const auto document =
-        repository.copy_of(std::string(slack::incident::kChannelKeyPrefix) + incident);
-    if (document) pages = slack::incident::read_pages(*document);
-  } catch (const std::exception&) {
-    pages.clear();
-  }
-  store.abort();
-  return pages;
-}
+// Covers a peer's wait after its start, and its turn.
+constexpr Duration kReleasedWithin = 6s;
+// A peer does not notice that a clock was set until it examines the page again.
+constexpr Duration kClockNoticedWithin = 1min;
 
 }  // namespace
 
@@ -38,63 +20,131 @@ void PagingChecks::fail(const char* kind, const char* property, const std::strin
   verdict_.fail({kind, property, detail, scheduler_.now()});
 }
 
-void PagingChecks::attempted(const PageMessage& message, bool accepted) {
+void PagingChecks::attempted(const PageMessage& message, const PagingView& view, bool accepted) {
   for (const PageName& name : message.pages) {
     const std::string what = names_of({message.sender}) + " sent " + message.person + " (" +
-                             message.label + ") the page of " + name.incident;
-    for (const auto& page : pages_stored_on(cluster_, message.sender, name.incident)) {
-      if (page.id != name.page || page.acknowledgements.empty()) continue;
-      fail("safety", "no peer pages after it knows of the acknowledgement", what);
+                             message.label + ") the page " + name.page + " of " + name.incident;
+    for (const StoredPage& stored : view.pages) {
+      if (stored.incident != name.incident || stored.page.id != name.page) continue;
+      if (!stored.page.acknowledgements.empty()) {
+        fail("safety", "no peer pages after it knows of the acknowledgement", what);
+      }
+      const auto is_covered = [&](const auto& alert) {
+        return view.covers(alert.second, std::max(message.time, stored.page.start.at),
+                           std::max(message.time + 1s, stored.page.start.at));
+      };
+      if (!stored.firing.empty() && std::ranges::all_of(stored.firing, is_covered)) {
+        fail("safety", "no peer pages during a window that it knows", what + ", " + stored.source);
+      }
     }
     if (!accepted) continue;
-    watched_[name.incident].reached.emplace(message.person, message.label);
     const auto [first, added] =
-        accepted_at_.try_emplace({name, message.person, message.label}, scheduler_.now());
+        accepted_at_.try_emplace({name.page, message.person, message.label}, scheduler_.now());
     if (added || troubled_at_ + kPagingCalmAfter > first->second) continue;
     fail("safety", "without faults, a page is sent once",
          what + ", which was accepted at " + to_text(first->second));
   }
 }
 
-void PagingChecks::sample(const std::vector<bool>& able, bool calm) {
-  const Time now = scheduler_.now();
-  if (!calm) troubled_at_ = now;
-  for (NodeIndex peer = 0; peer < peers_.size(); ++peer) {
-    PeerState& state = peers_[peer];
-    const auto life = cluster_.life(peer);
-    if (std::exchange(state.life, life) != life || !life || !able[peer] || cluster_.paused(peer)) {
-      state.able_since = now;
-      continue;
-    }
-    if (cluster_.busy(peer)) continue;
-    for (auto& [incident, watched] : watched_) {
-      if (watched.finished()) continue;
-      if (watched.held_since.contains(peer)) {
-        check_bound(incident, watched, peer);
-      } else if (!pages_stored_on(cluster_, peer, incident).empty()) {
-        watched.held_since[peer] = now;
-      }
-    }
+void PagingChecks::sample(const PeerSample& sample) {
+  auto& due_since = due_since_[sample.peer];
+  const auto before = std::exchange(due_since, {});
+  for (const StoredPage& stored : sample.view.pages) {
+    if (!needs_work(sample, stored)) continue;
+    const bool held = stored.page.hold && !always_due_.contains(stored.source);
+    const std::pair key(stored.page.id, held);
+    const Time since = due_since[key] = before.contains(key) ? before.at(key) : scheduler_.now();
+    held ? check_release(sample, stored, since) : check_bound(sample, stored, since);
   }
+  check_holds(sample.view);
 }
 
-void PagingChecks::check_bound(const std::string& incident, const Watched& watched,
-                               NodeIndex peer) {
-  const Time since = std::max(watched.held_since.at(peer), peers_[peer].able_since);
+// Pages that two sides of a partition began for one incident share their acknowledgements.
+bool PagingChecks::is_answered(const PagingView& view, const StoredPage& stored) const {
+  return std::ranges::any_of(view.pages, [&](const StoredPage& twin) {
+    return answered_.contains(twin.page.id) && twin.incident == stored.incident &&
+           twin.page.start.generation == stored.page.start.generation;
+  });
+}
+
+bool PagingChecks::is_complete(const std::string& page) const {
+  return std::ranges::all_of(kPagedPeople, [&](const char* person) {
+    return std::ranges::all_of(kPagedContacts, [&](const auto& contact) {
+      return accepted_at_.contains({page, person, contact.first});
+    });
+  });
+}
+
+// Whether the page has an alert that is outside maintenance by every clock that the peer may use.
+bool PagingChecks::needs_work(const PeerSample& sample, const StoredPage& stored) const {
+  if (stored.merged || is_answered(sample.view, stored)) return false;
+  if (always_due_.contains(stored.source)) return true;
+  const std::optional<slack::incident::PageHold>& hold = stored.page.hold;
+  if (hold && sample.view.window(hold->window) == nullptr && sample.clock.low < hold->until) {
+    return false;
+  }
+  const crdt::WallTime dated = std::max(stored.page.start.at, hold ? hold->at : crdt::WallTime());
+  return std::ranges::any_of(stored.firing, [&](const auto& alert) {
+    return !sample.view.covers(alert.second, std::max(sample.clock.high, dated),
+                               std::max(sample.clock.low, dated));
+  });
+}
+
+void PagingChecks::check_bound(const PeerSample& sample, const StoredPage& stored, Time since) {
+  since = std::max(since, sample.sends_since);
   for (std::size_t step = 0; step < kPagedPeople.size(); ++step) {
     for (const auto& [label, after] : kPagedContacts) {
       const Time due = since + kPagingStepWait * step + after;
-      if (watched.reached.contains({kPagedPeople.at(step), label})) continue;
-      if (scheduler_.now() <= due + send_bound(peers_.size())) continue;
+      if (accepted_at_.contains({stored.page.id, kPagedPeople.at(step), label})) continue;
+      if (scheduler_.now() <= due + send_bound(peers_)) continue;
       fail("liveness", "a page that is due is sent",
-           std::string(kPagedPeople.at(step)) + " (" + label + ") was not paged for " + incident +
-               ", although " + names_of({peer}) + " could send since " + to_text(since));
+           std::string(kPagedPeople.at(step)) + " (" + label + ") was not paged for " +
+               stored.source + ", although " + names_of({sample.peer}) + " could send since " +
+               to_text(since));
     }
   }
 }
 
-bool PagingChecks::unfinished() const {
-  return !std::ranges::all_of(watched_, [](const auto& entry) { return entry.second.finished(); });
+void PagingChecks::check_release(const PeerSample& sample, const StoredPage& stored, Time since) {
+  since = std::max(since, sample.works_since);
+  if (sample.clock_set_at > Time{}) {
+    since = std::max(since, sample.clock_set_at + kClockNoticedWithin);
+  }
+  if (scheduler_.now() <= since + kReleasedWithin) return;
+  fail("liveness", "an alert that outlasts its window is paged",
+       names_of({sample.peer}) + " still holds the page " + stored.page.id + " of " +
+           stored.source + ", which has been due since " + to_text(since));
+}
+
+void PagingChecks::check_holds(const PagingView& view) {
+  for (const StoredPage& stored : view.pages) {
+    const slack::incident::Page& page = stored.page;
+    const bool released = page.start.by == slack::incident::kPagerActor;
+    if (released && released_pages_.insert(page.id).second) coverage_.reach(Mark::kPageReleased);
+    if (page.hold && held_pages_.insert(page.id).second) {
+      coverage_.reach(page.steps.empty() ? Mark::kPageHeldAtOnce : Mark::kPageHeldMidway);
+    }
+    for (const std::string& alert : stored.alerts) {
+      AlertPages& pages = alerts_[alert];
+      if (!released) pages.first.insert(page.id);
+      if (!page.hold) continue;
+      std::set<std::string>& held = pages.held[page.hold->window];
+      held.insert(page.id);
+      const std::size_t times = ended_early_.contains(page.hold->window) ? 2 : 1;
+      if (held.size() <= times * std::max<std::size_t>(pages.first.size(), 1)) continue;
+      fail("safety", "a window holds an alert once",
+           page.hold->window + " has held " + stored.source + " on " + std::to_string(held.size()) +
+               " pages");
+    }
+  }
+}
+
+bool PagingChecks::is_paged(const PagingView& view, const std::string& source,
+                            const std::string& alert) const {
+  return std::ranges::any_of(view.pages, [&](const StoredPage& stored) {
+    if (stored.merged || stored.source != source || !stored.firing.contains(alert)) return false;
+    return is_answered(view, stored) || (!stored.page.hold && is_complete(stored.page.id));
+  });
 }
 
 }  // namespace simulation

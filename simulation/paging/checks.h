@@ -1,28 +1,28 @@
-// The three promises of paging, checked against what the provider receives.
+// The promises of paging, checked against what the provider receives.
 //
 // 1. A message that is due is accepted within send_bound() while some peer that has the page runs
-//    and can reach the provider.
+//    and can reach the provider. Nothing is due while the page is held, while that peer's windows
+//    cover all of its alerts, or after they have ended.
 // 2. No peer sends a message after it has stored an acknowledgement of its page.
 // 3. Without faults, no message is accepted twice.
+// 4. No peer sends a message while the windows that it has stored cover all alerts of the page. The
+//    time is that of the message, or the page's start if a faster clock has dated that later.
+// 5. A held page gives up each alert that no window covers any more. A peer that lacks the window
+//    waits for its planned end.
+// 6. A window holds an alert once. If it was ended early, a peer that does not know that may hold
+//    the alert once more.
 #pragma once
 
-#include <array>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
-#include "simulation/cluster/cluster.h"
-#include "simulation/core/failure.h"
+#include "simulation/paging/clocks.h"
+#include "simulation/paging/view.h"
 
 namespace simulation {
-
-// The workload's policy notifies one person in each step, and each person has these contacts.
-inline constexpr Duration kPagingStepWait = 12s;
-inline constexpr std::array<const char*, 2> kPagedPeople{"U1", "U2"};
-inline constexpr std::array<std::pair<const char*, Duration>, 2> kPagedContacts{
-    {{"first", 0s}, {"later", 4s}}};
 
 // The longest pause before a peer repeats a message, and a timeout on each of the other peers.
 [[nodiscard]] inline Duration send_bound(std::size_t peers) { return 40s + 9s * peers; }
@@ -38,49 +38,72 @@ struct PageMessage {
   NodeIndex sender = 0;
   std::string person;
   std::string label;
-  std::vector<PageName> pages;
+  crdt::WallTime time;  // By the sender's clock, in whole seconds.
+  std::vector<PageName> pages{};
+};
+
+// One peer that runs, at one moment.
+struct PeerSample {
+  NodeIndex peer = 0;
+  const PagingView& view;
+  ClockRange clock;
+  Time works_since{};   // Since then it has run without a pause or a disk fault.
+  Time sends_since{};   // The same, and it could reach the provider.
+  Time clock_set_at{};  // When a fault last set the clock of any peer.
 };
 
 class PagingChecks {
  public:
-  PagingChecks(Cluster& cluster, const Scheduler& scheduler, Verdict& verdict)
-      : cluster_(cluster), scheduler_(scheduler), verdict_(verdict), peers_(cluster.size()) {}
+  PagingChecks(std::size_t peers, const Scheduler& scheduler, Coverage& coverage, Verdict& verdict)
+      : peers_(peers), scheduler_(scheduler), coverage_(coverage), verdict_(verdict) {}
 
-  // A peer has answered an alert that pages.
-  void alert_accepted(const std::string& incident) { watched_.try_emplace(incident); }
+  // No window covers this group and it never ends, so rule 1 holds whatever its pages say.
+  void always_due(const std::string& source) { always_due_.insert(source); }
   // Someone has sent an acknowledgement, which may or may not arrive.
-  void answered(const std::string& incident) { watched_[incident].answered = true; }
-  void attempted(const PageMessage& message, bool accepted);
-  // Call it every second. `able` says which peers can send, apart from being up.
-  void sample(const std::vector<bool>& able, bool calm);
+  void answered(const std::string& page) { answered_.insert(page); }
+  // Someone has asked to end the window, which may or may not happen.
+  void ended_early(const std::string& window) { ended_early_.insert(window); }
+  // A fault is active or recent.
+  void troubled() { troubled_at_ = scheduler_.now(); }
 
-  // Whether some message has still to be sent.
-  [[nodiscard]] bool unfinished() const;
+  // `view` is of the sender's store.
+  void attempted(const PageMessage& message, const PagingView& view, bool accepted);
+  // Call it every second.
+  void sample(const PeerSample& sample);
+
+  // Whether the firing alert is on a page that was answered, or is not held and has reached all.
+  [[nodiscard]] bool is_paged(const PagingView& view, const std::string& source,
+                              const std::string& alert) const;
 
  private:
-  struct Watched {
-    bool answered = false;
-    std::set<std::pair<std::string, std::string>> reached{};  // People and labels.
-    std::map<NodeIndex, Time> held_since{};
-
-    [[nodiscard]] bool finished() const {
-      return answered || reached.size() == kPagedPeople.size() * kPagedContacts.size();
-    }
-  };
-  struct PeerState {
-    std::optional<std::uint64_t> life;
-    Time able_since{};
+  // The pages that one alert has been on.
+  struct AlertPages {
+    std::set<std::string> first;                        // Those that no release has started.
+    std::map<std::string, std::set<std::string>> held;  // By window.
   };
 
-  void check_bound(const std::string& incident, const Watched& watched, NodeIndex peer);
+  [[nodiscard]] bool is_answered(const PagingView& view, const StoredPage& stored) const;
+  [[nodiscard]] bool is_complete(const std::string& page) const;
+  [[nodiscard]] bool needs_work(const PeerSample& sample, const StoredPage& stored) const;
+  void check_bound(const PeerSample& sample, const StoredPage& stored, Time since);
+  void check_release(const PeerSample& sample, const StoredPage& stored, Time since);
+  void check_holds(const PagingView& view);
   void fail(const char* kind, const char* property, const std::string& detail);
 
-  Cluster& cluster_;
+  std::size_t peers_;
   const Scheduler& scheduler_;
+  Coverage& coverage_;
   Verdict& verdict_;
-  std::map<std::string, Watched> watched_;  // By incident.
-  std::vector<PeerState> peers_;
-  std::map<std::tuple<PageName, std::string, std::string>, Time> accepted_at_;
+  std::set<std::string> always_due_;
+  std::set<std::string> answered_;
+  std::set<std::string> ended_early_;
+  // By page, person and label: when the provider first accepted the message.
+  std::map<std::tuple<std::string, std::string, std::string>, Time> accepted_at_;
+  // By peer, page and whether it is held: since when it has needed work.
+  std::map<NodeIndex, std::map<std::pair<std::string, bool>, Time>> due_since_;
+  std::map<std::string, AlertPages> alerts_;
+  std::set<std::string> held_pages_;
+  std::set<std::string> released_pages_;
   Time troubled_at_{};
 };
 

@@ -7,6 +7,7 @@
 #include "simulation/plan/incidents.h"
 #include "simulation/plan/models.h"
 #include "simulation/plan/orders.h"
+#include "simulation/plan/paging.h"
 #include "simulation/plan/people.h"
 #include "simulation/plan/personas.h"
 
@@ -134,6 +135,7 @@ Plan draw_plan(const Options& options) {
   if (options.members > 0) draw_orders(plan);
   plan.models = draw_model_steps(options, plan.faults);
   plan.alerts = draw_alert_steps(options, plan.faults);
+  plan.paging = draw_paging_steps(options, plan.faults);
   return plan;
 }
 

@@ -157,6 +157,21 @@ struct AlertStep {
   bool operator==(const AlertStep&) const = default;
 };
 
+enum class PagingAction { kFire, kTrigger, kResolve, kBeat, kStart, kEnd };
+
+// A group of alerts, an event with a key, a heartbeat, or a request about a maintenance window.
+struct PagingStep {
+  PagingAction action = PagingAction::kFire;
+  Time at{};
+  std::string name{};                // Of the group, the key, the heartbeat or the window.
+  std::vector<NodeIndex> peers{};    // Asked in turn, until one serves the request.
+  std::vector<std::string> zones{};  // Of the alerts, or those that the window covers.
+  Duration lasts{};                  // Of a window. Fractions of a second are dropped.
+  Duration delay{};                  // Until a window begins.
+
+  bool operator==(const PagingStep&) const = default;
+};
+
 struct Plan {
   Options options;
   std::vector<Command> commands;
@@ -166,6 +181,7 @@ struct Plan {
   std::vector<Command> incidents{};  // See simulation/plan/incidents.h.
   std::vector<ModelStep> models{};
   std::vector<AlertStep> alerts{};
+  std::vector<PagingStep> paging{};
 
   bool operator==(const Plan&) const = default;
 };
@@ -180,6 +196,7 @@ void for_each_step_list(Visit visit) {
   visit(&Plan::incidents);
   visit(&Plan::models);
   visit(&Plan::alerts);
+  visit(&Plan::paging);
 }
 
 [[nodiscard]] Plan draw_plan(const Options& options);

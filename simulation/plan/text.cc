@@ -22,6 +22,7 @@
 #include "simulation/plan/alerts.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/plan/models.h"
+#include "simulation/plan/paging.h"
 #include "simulation/plan/personas.h"
 #include "simulation/plan/plan.h"
 #include "slack/fake/workspace.h"
@@ -87,6 +88,16 @@ std::string line_of(const ModelStep& step) {
 std::string line_of(const AlertStep& step) {
   return to_text(step.at) + " alert " + std::string(name_of(step.action)) + " group=" + step.group +
          " to=" + list_of(step.peers) + " text=" + step.text;
+}
+
+std::string line_of(const PagingStep& step) {
+  std::string text = to_text(step.at) + " paging " + std::string(name_of(step.action)) +
+                     " name=" + step.name + " to=" + list_of(step.peers);
+  for (const std::string& zone : step.zones) {
+    text.append(&zone == step.zones.data() ? " zones=" : ",").append(zone);
+  }
+  if (step.lasts > 0us) text += " for=" + to_text(step.lasts);
+  return step.delay > 0us ? text + " in=" + to_text(step.delay) : text;
 }
 
 std::string_view take(std::string_view& text, char until) {
@@ -355,6 +366,26 @@ crdt::Result<void> parse_alert_step(Time at, std::string_view line, Plan& plan) 
   return in.end();
 }
 
+crdt::Result<void> parse_paging_step(Time at, std::string_view line, Plan& plan) {
+  if (plan.options.pages == 0) return crdt::Error("a paging step needs the option pages=1");
+  const std::string_view name = take(line, ' ');
+  const auto* action = std::ranges::find(kPagingActionNames, name);
+  if (action == kPagingActionNames.end()) {
+    return crdt::Error("there is no paging step called \"" + std::string(name) + "\"");
+  }
+  Reader in(line, plan.options.nodes);
+  PagingStep step{static_cast<PagingAction>(action - kPagingActionNames.begin()), at,
+                  std::string(in.take("name")), in.nodes("to")};
+  if (step.peers.empty()) in.complain("names no node", "to", "");
+  const bool starts = step.action == PagingAction::kStart;
+  std::string_view zones = starts || in.has("zones") ? in.take("zones") : "";
+  while (!zones.empty()) step.zones.emplace_back(take(zones, ','));
+  if (starts) step.lasts = in.time("for");
+  if (starts && in.has("in")) step.delay = in.time("in");
+  plan.paging.push_back(std::move(step));
+  return in.end();
+}
+
 crdt::Result<void> parse_line(std::string_view line, Plan& plan,
                               std::set<std::uint64_t>& triggers) {
   const std::string_view time = take(line, ' ');
@@ -373,6 +404,7 @@ crdt::Result<void> parse_line(std::string_view line, Plan& plan,
   if (kind == "incident") return parse_incident_step(*at, line, plan);
   if (kind == "model") return parse_model_step(*at, line, plan);
   if (kind == "alert") return parse_alert_step(*at, line, plan);
+  if (kind == "paging") return parse_paging_step(*at, line, plan);
   if (kind == "persona") return parse_persona_step(*at, line, plan);
   if (kind == "order" && plan.options.members > 0) return parse_order(*at, line, plan);
   if (kind == "order") return crdt::Error("only a run with members=2 or more has operators");
@@ -394,6 +426,7 @@ std::string to_text(const Plan& plan) {
   for (const PersonaStep& step : plan.personas) lines.emplace_back(step.at, line_of(step));
   for (const ModelStep& step : plan.models) lines.emplace_back(step.at, line_of(step));
   for (const AlertStep& step : plan.alerts) lines.emplace_back(step.at, line_of(step));
+  for (const PagingStep& step : plan.paging) lines.emplace_back(step.at, line_of(step));
   std::stable_sort(lines.begin(), lines.end(),
                    [](const auto& a, const auto& b) { return a.first < b.first; });
   std::string text = std::string(kOptions) + to_text(plan.options) + "\n";

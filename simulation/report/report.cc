@@ -6,6 +6,7 @@
 #include "simulation/plan/alerts.h"
 #include "simulation/plan/incidents.h"
 #include "simulation/plan/models.h"
+#include "simulation/plan/paging.h"
 #include "simulation/plan/personas.h"
 
 namespace simulation {
@@ -111,6 +112,7 @@ std::string story_of(const Plan& plan) {
   for (const PersonaStep& step : plan.personas) lines.emplace_back(step.at, words_of(step));
   for (const ModelStep& step : plan.models) lines.emplace_back(step.at, words_of(step));
   for (const AlertStep& step : plan.alerts) lines.emplace_back(step.at, words_of(step));
+  for (const PagingStep& step : plan.paging) lines.emplace_back(step.at, words_of(step));
   for (const Command& step : plan.incidents) {
     lines.emplace_back(step.at, words_of_incident_step(step));
   }

@@ -183,12 +183,14 @@ class Shrinker {
         }
       }
       for (PersonaStep& step : plan.personas) step.node %= nodes;
-      for (AlertStep& step : plan.alerts) {
-        for (NodeIndex& peer : step.peers) peer %= nodes;
-      }
-      for (ModelStep& step : plan.models) {
-        for (NodeIndex& peer : step.peers) peer %= nodes;
-      }
+      const auto move_requests = [&](auto& steps) {
+        for (auto& step : steps) {
+          for (NodeIndex& peer : step.peers) peer %= nodes;
+        }
+      };
+      move_requests(plan.alerts);
+      move_requests(plan.models);
+      move_requests(plan.paging);
       for (Fault& fault : plan.faults) {
         std::erase_if(fault.nodes, [&](NodeIndex node) { return node >= nodes; });
       }

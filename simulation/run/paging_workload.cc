@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "simulation/paging/requests.h"
+#include "simulation/plan/paging.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/calendar.h"
 
@@ -10,53 +12,28 @@ namespace simulation {
 namespace {
 
 constexpr Duration kProviderPeriod = 45s;  // The provider's faults change this often.
-constexpr int kPagingAlertAttempts = 10;
-
-nlohmann::json paging_config() {
-  const auto text_of = [](Duration time) { return std::to_string(time / 1s) + 's'; };
-  nlohmann::json config = nlohmann::json::parse(R"({
-    "alerts": {"rules": [{"match": {"alertname": "Alert"}, "page": "team"}],
-               "storm": {"max_incidents": 100, "minutes": 1}},
-    "settings": {"reminders":
-        {"no_lead_minutes": 0, "overdue_update_minutes": 0, "stale_task_minutes": 0}}})");
-  for (const char* person : kPagedPeople) {
-    for (const auto& [label, after] : kPagedContacts) {
-      config["people"][person]["contacts"].push_back(
-          {{"webhook", label}, {"after", text_of(after)}});
-    }
-    const nlohmann::json notify = nlohmann::json::array({nlohmann::json{{"person", person}}});
-    config["policies"]["team"]["steps"].push_back(
-        {{"notify", notify}, {"wait", text_of(kPagingStepWait)}});
-  }
-  return config;
-}
+// Covers the last retries, and two repairs in a row by a peer that is not the owner.
+constexpr Duration kPagingSettles = 25s;
+constexpr Duration kLastBeatsFor = 40s;
 
 }  // namespace
 
 PagingWorkload::PagingWorkload(WorkloadContext context)
     : context_(std::move(context)),
       dice_(context_.plan.options.seed, "paging"),
-      checks_(context_.cluster, context_.scheduler, context_.verdict),
-      configured_(context_.cluster.size()) {}
+      checks_(context_.cluster.size(), context_.scheduler, context_.coverage, context_.verdict),
+      heartbeats_(context_.scheduler, context_.coverage, context_.verdict),
+      senders_(context_.plan, context_.cluster, context_.scheduler, context_.operators,
+               context_.verdict, checks_, heartbeats_),
+      peers_(context_.cluster.size()) {}
 
 void PagingWorkload::schedule() {
-  const Options& options = context_.plan.options;
-  if (options.pages == 0) return;
+  if (context_.plan.options.pages == 0) return;
   context_.cluster.set_pager([this](NodeIndex sender, const auto& call, const auto& on_result) {
     receive(sender, call, on_result);
   });
-  for (NodeIndex peer = 0; peer < configured_.size(); ++peer) {
-    context_.scheduler.at(1s, [this, peer] { configure(peer); });
-  }
+  senders_.schedule();
   context_.scheduler.at(1s, [this] { sample(); });
-  const Duration gap = Duration(1min) / options.pages;
-  int number = 0;
-  for (Time at = 5s; at < options.length; at += dice_.exponential(gap)) {
-    const std::string group = "page" + std::to_string(++number);
-    const NodeIndex peer = dice_.below(configured_.size());
-    context_.scheduler.at(at,
-                          [this, group, at, peer] { fire(group, at, peer, kPagingAlertAttempts); });
-  }
 }
 
 // A third of the periods have faults, unless the plan has none.
@@ -79,79 +56,161 @@ bool PagingWorkload::has_disk_fault(NodeIndex peer) const {
   });
 }
 
-// Each peer gets the settings from the operator, so that none takes an alert without them.
-void PagingWorkload::configure(NodeIndex peer) {
-  context_.operators.ask(
-      peer, {"POST", "/apply", paging_config()}, [this, peer](const auto& answer) {
-        configured_[peer] = answer.status == 200;
-        if (configured_[peer] || context_.scheduler.now() > context_.plan.options.length) return;
-        context_.scheduler.after(1s, [this, peer] { configure(peer); });
-      });
+Time PagingWorkload::clock_set_at() const {
+  Time last{};
+  for (const Fault& fault : context_.plan.faults) {
+    if (fault.kind != FaultKind::kClockStep && fault.kind != FaultKind::kFarClock) continue;
+    for (const Time time : {fault.at, fault.at + fault.lasts}) {
+      if (time <= context_.scheduler.now()) last = std::max(last, time);
+    }
+  }
+  return last;
 }
 
-void PagingWorkload::fire(const std::string& group, Time start, NodeIndex peer, int attempts_left) {
-  const auto retry = [=, this] {
-    if (attempts_left == 0) return;
-    context_.scheduler.after(
-        1s, [=, this] { fire(group, start, (peer + 1) % configured_.size(), attempts_left - 1); });
-  };
-  if (!configured_[peer]) return retry();
-  const nlohmann::json alert{{"status", "firing"},
-                             {"labels", {{"alertname", "Alert"}, {"group", group}}},
-                             {"startsAt", slack::timestamp_text(kRunBegins + start)}};
-  const nlohmann::json body{{"groupKey", group}, {"alerts", nlohmann::json::array({alert})}};
-  context_.operators.ask(peer, {"POST", "/api/v1/alerts/alertmanager", body},
-                         [this, retry](const Operators::Answer& answer) {
-                           if (answer.status != 200) return retry();
-                           checks_.alert_accepted(slack::string_at(answer.body, "incident"));
-                         });
+PagingView PagingWorkload::view_of_peer(NodeIndex peer) const {
+  return read_paging_view(context_.plan, context_.cluster.store(peer)).value_or(PagingView());
 }
 
 void PagingWorkload::receive(NodeIndex sender, const slack::HttpCall& call,
                              const slack::OnHttpResult& on_result) {
-  const nlohmann::json data = nlohmann::json::parse(call.body).at("data");
-  PageMessage message{sender, data.at("person"), data.at("label"), {}};
+  const nlohmann::json body = nlohmann::json::parse(call.body);
+  const nlohmann::json& data = body.at("data");
+  const auto time = slack::parse_rfc3339(slack::string_at(body, "timestamp"));
+  CHECK(time.has_value());
+  PageMessage message{sender, data.at("person"), data.at("label"), *time};
   for (const nlohmann::json& page : data.at("pages")) {
     message.pages.push_back({page.at("incident"), page.at("id")});
   }
   const Reach reach = reach_of(sender);
   const bool accepted = reach == Reach::kWorks || reach == Reach::kLosesAnswers;
-  checks_.attempted(message, accepted);
+  checks_.attempted(message, view_of_peer(sender), accepted);
   const bool answers = reach == Reach::kWorks || reach == Reach::kRefused;
   const slack::HttpResult result{answers ? (accepted ? 204 : 503) : 0};
   context_.scheduler.after(answers ? dice_.between(2ms, 900ms) : Duration(call.timeout),
                            [on_result, result] { on_result(result); });
   if (!accepted || !dice_.chance(1, 4)) return;
   const std::string link = data.at("acknowledge_url");
-  const NodeIndex peer = dice_.below(configured_.size());
+  const NodeIndex peer = dice_.below(peers_.size());
   context_.scheduler.after(dice_.between(1s, 15s), [this, message, link, peer] {
-    for (const PageName& name : message.pages) checks_.answered(name.incident);
+    for (const PageName& name : message.pages) checks_.answered(name.page);
     context_.operators.ask(peer, {"POST", link.substr(link.find("/paging/")), nullptr},
                            [](const Operators::Answer&) {});
   });
 }
 
 void PagingWorkload::sample() {
-  std::vector<bool> able;
-  bool calm = context_.calm();
-  for (NodeIndex peer = 0; peer < configured_.size(); ++peer) {
-    calm = calm && reach_of(peer) == Reach::kWorks;
-    able.push_back(reach_of(peer) == Reach::kWorks && !has_disk_fault(peer));
+  const Time now = context_.scheduler.now();
+  const bool calm = context_.calm();
+  heartbeats_.sample_cluster(calm || (settled_at_ && now >= *settled_at_),
+                             clock_spread(context_.cluster, now));
+  for (NodeIndex peer = 0; peer < peers_.size(); ++peer) {
+    if (!calm || reach_of(peer) != Reach::kWorks) checks_.troubled();
+    sample_peer(peer);
   }
-  checks_.sample(able, calm);
   if (!audited_) context_.scheduler.after(1s, [this] { sample(); });
+}
+
+void PagingWorkload::sample_peer(NodeIndex peer) {
+  Cluster& cluster = context_.cluster;
+  const Time now = context_.scheduler.now();
+  PeerState& state = peers_[peer];
+  const auto life = cluster.life(peer);
+  if (state.life != life || !life || cluster.paused(peer) || has_disk_fault(peer)) {
+    state = {life, now, now};
+    return;
+  }
+  if (reach_of(peer) != Reach::kWorks) state.sends_since = now;
+  if (cluster.busy(peer)) return;
+  const std::uint64_t writes = cluster.disk(peer).writes();
+  if (std::exchange(state.writes, writes) != writes || !state.view) {
+    state.view = read_paging_view(context_.plan, cluster.store(peer));
+  }
+  if (!state.view) return;
+  const PeerSample sample{peer,
+                          *state.view,
+                          clock_range_of(cluster, peer, now),
+                          state.works_since,
+                          state.sends_since,
+                          clock_set_at()};
+  checks_.sample(sample);
+  heartbeats_.sample(sample);
+}
+
+void PagingWorkload::beat_again(const HealedCluster& healed) {
+  const auto names = zones_by_name(context_.plan, PagingAction::kBeat);
+  for (Duration waited{}; waited < kLastBeatsFor; waited += kBeatEvery) {
+    for (const auto& [name, zone] : names) {
+      senders_.perform(
+          {PagingAction::kBeat, context_.scheduler.now(), name, {dice_.pick(healed.peers)}});
+    }
+    healed.pass(kBeatEvery);
+  }
+}
+
+// A peer whose clock was ahead may have added one that is still to come.
+void PagingWorkload::end_windows(NodeIndex peer) {
+  const PagingView view = view_of_peer(peer);
+  for (const slack::oncall::Window& window : view.windows) {
+    checks_.ended_early(window.id);
+    context_.operators.ask(peer, paging_request(context_.plan, {PagingAction::kEnd}, window.id),
+                           [](const Operators::Answer&) {});
+  }
+}
+
+std::optional<Failure> PagingWorkload::check_healed(NodeIndex peer) {
+  auto firing = read_firing_alerts(context_.cluster.store(peer));
+  const PagingView view = view_of_peer(peer);
+  auto expected = expected_firing(senders_.attempts());
+  for (const auto& [name, zone] : zones_by_name(context_.plan, PagingAction::kBeat)) {
+    expected[name] = 1;
+  }
+  for (const auto& [source, count] : expected) {
+    if (count && firing[source].size() < *count) {
+      return Failure{"liveness", "an accepted alert fires until it is resolved", source};
+    }
+    if (count == 0U && !firing[source].empty()) {
+      return Failure{"liveness", "a resolved key does not fire", source};
+    }
+  }
+  for (const auto& [source, alerts] : firing) {
+    for (const std::string& alert : alerts) {
+      if (checks_.is_paged(view, source, alert)) continue;
+      return Failure{"liveness", "a page that is due is sent",
+                     source + " fires, but no page about it has reached everyone"};
+    }
+  }
+  for (const StoredPage& stored : view.pages) {
+    for (const auto& [alert, zone] : stored.firing) {
+      if (stored.merged || firing[stored.source].contains(alert)) continue;
+      return Failure{"liveness", "a page stops when its alerts have ended",
+                     stored.page.id + " of " + stored.source};
+    }
+  }
+  return std::nullopt;
 }
 
 void PagingWorkload::audit(const HealedCluster& healed) {
   if (context_.plan.options.pages == 0) return;
-  const Duration limit =
-      2 * (send_bound(configured_.size()) + kPagingStepWait * kPagedPeople.size());
-  for (Duration waited{}; checks_.unfinished() && waited < limit; waited += 5s) healed.pass(5s);
+  const NodeIndex peer = healed.peers.front();
+  settled_at_ = context_.scheduler.now() + kPagingSettles;
+  beat_again(healed);
+  auto failure = check_windows(senders_.attempts(), view_of_peer(peer));
+  end_windows(peer);
+  const Duration limit = 2 * (send_bound(peers_.size()) + kPagingStepWait * kPagedPeople.size());
+  for (Duration waited{}; !failure; waited += 5s) {
+    healed.pass(5s);
+    auto open = check_healed(peer);
+    if (!open) break;
+    if (waited >= limit) failure = std::move(open);
+  }
   audited_ = true;
-  if (!checks_.unfinished()) return;
-  context_.verdict.fail({"liveness", "a page that is due is sent",
-                         "an alert was accepted, but no peer has its page",
-                         context_.scheduler.now()});
+  for (const auto& [source, count] : expected_firing(senders_.attempts())) {
+    if (!count) context_.coverage.reach(Mark::kKeyUndecided);
+    if (count == 0U) context_.coverage.reach(Mark::kResolvedKeyChecked);
+  }
+  if (!failure) return;
+  failure->at = context_.scheduler.now();
+  context_.verdict.fail(*std::move(failure));
 }
 
 }  // namespace simulation

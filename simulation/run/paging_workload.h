@@ -1,10 +1,16 @@
-// Alerts that page, a provider that fails for some peers, and people who sometimes acknowledge.
+// Alerts, events and heartbeats that page, maintenance windows, a provider that fails for some
+// peers, and people who sometimes acknowledge. The headers in simulation/paging state the checks.
+//
+// After healing, the heartbeats resume and stop once more, and the remaining windows are ended.
+// Then every alert that must be firing is on an open incident and has been paged, and no other
+// alert is firing on a timeline or a page.
 #pragma once
 
-#include <string>
+#include <optional>
+#include <vector>
 
 #include "simulation/core/dice.h"
-#include "simulation/paging/checks.h"
+#include "simulation/paging/senders.h"
 #include "simulation/run/workload.h"
 
 namespace simulation {
@@ -19,17 +25,33 @@ class PagingWorkload final : public Workload {
  private:
   enum class Reach { kWorks, kRefused, kHangs, kLosesAnswers };
 
+  struct PeerState {
+    std::optional<std::uint64_t> life{};
+    Time works_since{};
+    Time sends_since{};
+    std::optional<PagingView> view{};
+    std::uint64_t writes = 0;  // Of its disk, when the view was read.
+  };
+
   [[nodiscard]] Reach reach_of(NodeIndex peer) const;
   [[nodiscard]] bool has_disk_fault(NodeIndex peer) const;
-  void configure(NodeIndex peer);
-  void fire(const std::string& group, Time start, NodeIndex peer, int attempts_left);
+  [[nodiscard]] Time clock_set_at() const;
+  // It is empty if the store cannot be read.
+  [[nodiscard]] PagingView view_of_peer(NodeIndex peer) const;
   void receive(NodeIndex sender, const slack::HttpCall& call, const slack::OnHttpResult& on_result);
   void sample();
+  void sample_peer(NodeIndex peer);
+  void beat_again(const HealedCluster& healed);
+  void end_windows(NodeIndex peer);
+  [[nodiscard]] std::optional<Failure> check_healed(NodeIndex peer);
 
   WorkloadContext context_;
   Dice dice_;
   PagingChecks checks_;
-  std::vector<bool> configured_;
+  HeartbeatChecks heartbeats_;
+  PagingSenders senders_;
+  std::vector<PeerState> peers_;
+  std::optional<Time> settled_at_;  // When the repairs after healing are complete.
   bool audited_ = false;
 };
 

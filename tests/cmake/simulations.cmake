@@ -20,8 +20,15 @@ endfunction()
 muster_simulation(simulation.seeds 20 "500 --every-mark" --minutes 5)
 # Every command that changes an incident, delivered to several peers.
 muster_simulation(simulation.incident_seeds 4 100 --incidents 3 --minutes 3)
-# Pages, with a provider that fails for some peers.
+# Pages, heartbeats and maintenance, with a provider that fails for some peers.
 muster_simulation(simulation.page_seeds 8 200 --pages 4 --minutes 3)
+# The same workload must find the injected bugs of its features. The program compiles those folders
+# again with the bugs, so the linker does not take them from the library.
+muster_sources(planted_sources ../slack/alerts ../slack/paging ../slack/work planted)
+muster_test_program(planted_test ${planted_sources})
+target_compile_definitions(planted_test PRIVATE MUSTER_PLANTED)
+target_link_libraries(planted_test PRIVATE simulation)
+muster_entries(planted_test planted case "${slow_properties}")
 # An operator removes a peer that holds the only copy of a task, shortly after it has reconnected.
 muster_simulation(simulation.removal_seed 1 1 --seed 771000765 --webhooks 2 --minutes 5 --faults=all)
 # An operator keeps trying to remove a joining peer whose set reconciliation outlasts one attempt.

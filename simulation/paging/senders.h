@@ -1,0 +1,52 @@
+// Sends the settings and the steps of the paging workload, and records each attempt.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "simulation/operators/operators.h"
+#include "simulation/paging/heartbeat_checks.h"
+#include "simulation/paging/ledger.h"
+
+namespace simulation {
+
+class PagingSenders {
+ public:
+  PagingSenders(const Plan& plan, Cluster& cluster, Scheduler& scheduler, Operators& operators,
+                Verdict& verdict, PagingChecks& pages, HeartbeatChecks& heartbeats)
+      : plan_(plan),
+        cluster_(cluster),
+        scheduler_(scheduler),
+        operators_(operators),
+        verdict_(verdict),
+        pages_(pages),
+        heartbeats_(heartbeats),
+        configured_(cluster.size()) {}
+
+  void schedule();
+  void perform(const PagingStep& step, std::size_t attempt = 0);
+
+  // Those that are done, without beats.
+  [[nodiscard]] const std::vector<PagingAttempt>& attempts() const { return attempts_; }
+
+ private:
+  void configure(NodeIndex peer);
+  void retry(const PagingStep& step, std::size_t attempt);
+  void answered(PagingAttempt attempt, NodeIndex peer, const Operators::Answer& answer);
+  void record(PagingAttempt attempt, NodeIndex peer, bool answered);
+
+  const Plan& plan_;
+  Cluster& cluster_;
+  Scheduler& scheduler_;
+  Operators& operators_;
+  Verdict& verdict_;
+  PagingChecks& pages_;
+  HeartbeatChecks& heartbeats_;
+  std::vector<bool> configured_;
+  std::map<std::string, std::string> window_ids_;  // By the name in the plan.
+  std::vector<PagingAttempt> attempts_;
+};
+
+}  // namespace simulation
