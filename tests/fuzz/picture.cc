@@ -2,6 +2,11 @@
 #include "node/picture/convert.h"
 #include "tests/fuzz/target.h"
 
+#ifdef MUSTER_FUZZ
+// Debian 12's libheif leaks a few bytes for an unknown color space. A worker exits after one file.
+extern "C" const char* __lsan_default_suppressions() { return "leak:libheif.so\n"; }
+#endif
+
 FUZZ_TARGET(picture) {
   const auto picture = node::convert_picture(bytes);
   if (!picture) return CHECK(!picture.error().message.empty());
