@@ -203,7 +203,7 @@ void serve_caller(AdminContext& context, const HttpRequest& http, RouteMatch mat
 std::span<const AdminRoute> admin_routes() { return kRoutes; }
 
 bool serve_admin(AdminContext& context, const HttpRequest& http) {
-  const std::string_view path = std::string_view(http.target).substr(0, http.target.find('?'));
+  const std::string_view path = slack::route_path(http.target);
   RouteMatch match = find_route(context, http.method, path);
   Identity identity;
   const bool open = match.route != nullptr && match.route->access == Access::kOpen;

@@ -56,7 +56,8 @@ std::string sender_authorization(const HttpRequest& http) {
   if (!slack::is_delivery_path(target) || !bearer_token(http.authorization).empty())
     return http.authorization;
   const std::string_view path = target.substr(0, target.find('?'));
-  std::string token(path == slack::kPagerDutyEventsPath ? routing_key_in(http.body) : "");
+  std::string token(
+      slack::route_path(target) == slack::kPagerDutyEventsPath ? routing_key_in(http.body) : "");
   if (token.empty())
     token = token_in_query(target.substr(std::min(path.size() + 1, target.size())));
   if (token.empty()) token = token_in_header(http.authorization);

@@ -7,8 +7,10 @@
 #include <utility>
 
 #include "crdt/base/check.h"
+#include "node/core/admin_token.h"
 #include "node/core/sender_token.h"
 #include "slack/feature/route.h"
+#include "slack/text/ascii.h"
 
 namespace node {
 
@@ -24,9 +26,15 @@ constexpr std::string_view kGiveUp =
 // The admin route whose answer waits for a change.
 constexpr std::string_view kLongPollPath = "/api/v1/changes";
 
-// A query can hold a token or an authorization code, also if the path or the "?" is mistyped.
+// A query can hold a token or an authorization code, also if the path or the "?" is mistyped. A
+// sender may also put its token into the path.
 std::string logged_request_line(const HttpRequest& request) {
-  return request.method + " " + request.target.substr(0, request.target.find_first_of("?&="));
+  std::string path = request.target.substr(0, request.target.find_first_of("?&="));
+  const auto is_hex = [](char a, int) { return slack::is_digit(a) || (a >= 'a' && a <= 'f'); };
+  const auto secret = std::search_n(path.begin(), path.end(), kRoutingKeyChars, 0, is_hex);
+  if (slack::is_delivery_path(path) && secret != path.end())
+    path.replace(secret, path.end(), "...");
+  return request.method + " " + path;
 }
 
 }  // namespace

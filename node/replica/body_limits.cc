@@ -13,7 +13,7 @@ namespace node {
 namespace {
 
 BodyLimit route_body_limit(const std::vector<slack::Route>& routes, const HttpRequest& head) {
-  const std::string_view path = std::string_view(head.target).substr(0, head.target.find('?'));
+  const std::string_view path = slack::route_path(head.target);
   for (const slack::Route& route : routes) {
     if (route.method == head.method && slack::match_path(route.path, path)) {
       return {route.body_bytes_max};
@@ -46,7 +46,8 @@ BodyLimit BodyLimits::on_public(const HttpRequest& head) const {
 BodyLimit BodyLimits::on_admin(const HttpRequest& head, const std::vector<AdminToken>& local_tokens,
                                const std::vector<AdminToken>& granted) const {
   const BodyLimit limit = route_body_limit(admin_routes_, head);
-  if (head.target == slack::kPagerDutyEventsPath) return limit;  // Its token is in the body.
+  if (slack::route_path(head.target) == slack::kPagerDutyEventsPath)
+    return limit;  // Its token is in the body.
   const std::string authorization = sender_authorization(head);
   if (limit.bytes_max > kAnonymousBytesMax && authorization.empty()) {
     return {kAnonymousBytesMax, "for a request without a token"};

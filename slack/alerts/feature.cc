@@ -99,6 +99,11 @@ class AlertFeature final : public Feature {
     return deadline;
   }
 
+  [[nodiscard]] Backlog backlog() const override {
+    return {.gauges = {{"heartbeats_missing", "Declared heartbeats that are overdue.",
+                        monitor_->missing_count()}}};
+  }
+
  private:
   void schedule(const std::string& key, std::uint64_t row) {
     if (repairs_->items().contains(key)) return;

@@ -5,12 +5,14 @@
 
 #include "slack/alerts/events/mapping.h"
 #include "slack/alerts/heartbeats/heartbeat.h"
+#include "slack/alerts/heartbeats/routes.h"
 #include "slack/alerts/heartbeats/sender.h"
 #include "slack/alerts/rules.h"
 #include "slack/feature/shared_config.h"
 #include "slack/incident/hooks.h"
 #include "slack/json/json_reader.h"
 #include "slack/oncall/review.h"
+#include "slack/text/comma_list.h"
 #include "slack/text/typed_text.h"
 
 namespace slack::alerts {
@@ -166,6 +168,38 @@ Findings check_stored_rules(const nlohmann::json& response) {
   return findings;
 }
 
+// Such an alert would have no severity, and miss the pages that depend on one.
+void review_constant_severities(const ApplyPreview& preview, std::vector<std::string>& warnings) {
+  const auto settings = parse_settings(preview.value(kSettingsKey));
+  for (const char* section : {"heartbeats", "sources"}) {
+    for (const auto& entry : child(preview.file, section).items()) {
+      const nlohmann::json& severity = child(entry.value(), "severity");
+      std::vector<std::string> words;
+      if (severity.is_primitive()) words.push_back(scalar_text(severity));
+      for (const nlohmann::json& word : child(severity, "map")) words.push_back(scalar_text(word));
+      for (const std::string& word : words) {
+        if (!settings || word.find("${") != word.npos ||
+            severity_for(*settings, {}, {{"severity", word}}) != nullptr)
+          continue;
+        warn_unless_severity(*settings, "$." + (section + ('.' + entry.key())) + ".severity", word,
+                             warnings);
+      }
+    }
+  }
+}
+
+// People may have closed the incident of such a heartbeat, so that nothing else shows it.
+Findings check_heartbeats(const nlohmann::json& response) {
+  std::vector<std::string> missing;
+  for (const nlohmann::json& one : child(response, "heartbeats")) {
+    if (string_at(one, "state") == "missing") missing.push_back(string_at(one, "name"));
+  }
+  if (missing.empty()) return {};
+  return {{"missing-heartbeat",
+           "These heartbeats are missing: " + escape_control(comma_list(missing)),
+           "Repair their senders, or delete them with `muster apply`"}};
+}
+
 constexpr std::size_t kSourcesMax = 200;
 
 crdt::Result<void> validate_source(std::string_view name, std::string_view json) {
@@ -191,9 +225,11 @@ Hooks alert_hooks() {
                           {.key = kHeartbeatKeys,
                            .validate = validate_named<parse_heartbeat>,
                            .section = "heartbeats",
-                           .count_max = kHeartbeatsMax}},
+                           .count_max = kHeartbeatsMax,
+                           .review = review_constant_severities}},
           .config_sections = {heartbeat_config_section()},
-          .health_checks = {{"/config?prefix=incident/alerts", check_stored_rules}},
+          .health_checks = {{"/config?prefix=incident/alerts", check_stored_rules},
+                            {kHeartbeatListPath, check_heartbeats}},
           .requests_max = 1};
 }
 

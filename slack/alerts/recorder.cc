@@ -143,12 +143,29 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
     }
   }
   for (const auto& [policy, request] : unlisted_pages) page(episode, request);
+  narrow_labels(episode, reports);
   mark(episode, listed);
   return unlisted;
 }
 
 const oncall::Maintenance& Recorder::maintenance() {
   return maintenance_ ? *maintenance_ : maintenance_.emplace(recording_.context);
+}
+
+// A repeat of an event can be about more, such as a second host. Windows must then cover both.
+void Recorder::narrow_labels(const Episode& episode, const std::vector<Report>& reports) {
+  if (episode.closed_at || !episode.declared) return;
+  update(episode.incident.incident_key(), [&](crdt::Edit& edit) {
+    for (const Page& page : read_pages(edit.document())) {
+      for (std::size_t i = 0; page.waiting() && i < reports.size(); ++i) {
+        const auto stored = page.firing_alerts.find(reports[i].id.text());
+        if (stored == page.firing_alerts.end()) continue;
+        const Labels common = common_labels(stored->second, reports[i].labels);
+        if (common != stored->second)
+          edit.write(page_path(page.id, "alert", stored->first), encode_labels(common));
+      }
+    }
+  });
 }
 
 // A group in a storm's summary can gain an alert, and a rule can gain a policy.

@@ -97,6 +97,7 @@ class Recorder {
              const std::function<void(Draft&)>& change);
   void page(const Episode& episode, const PageRequest& request);
   [[nodiscard]] const oncall::Maintenance& maintenance();
+  void narrow_labels(const Episode& episode, const std::vector<Report>& reports);
   void page_added_policies(Episode& episode, const Report& report);
   void update(const std::string& key, const std::function<void(crdt::Edit&)>& change);
   void count(std::string_view counter);

@@ -26,6 +26,13 @@ inline constexpr std::string_view kPagerDutyEventsPath = "/v2/enqueue";
   return target.starts_with("/api/v1/alerts") || target.starts_with("/v2/");
 }
 
+// Returns the target without its query. A sender's path also loses a trailing slash.
+[[nodiscard]] inline std::string_view route_path(std::string_view target) {
+  std::string_view path = target.substr(0, target.find('?'));
+  if (is_delivery_path(path) && path.ends_with('/')) path.remove_suffix(1);
+  return path;
+}
+
 // If the path matches, returns the parts that the pattern leaves open. They are not decoded.
 //
 //   "/a/{}/b"  takes any non-empty segment in place of "{}"

@@ -143,7 +143,9 @@ class RosterReview {
     add({"failing-provider",
          "The last attempt to page by " + name + ", at " + timestamp_text(status.failed_at) +
              ", failed: " + escape_control(status.error),
-         "Check the contact, the provider and its settings, then send a test page"});
+         channel == Channel::kPagerDuty
+             ? "Check paging.pagerduty and the service's routing key"
+             : "Check the contact, the provider and its settings, then send a test page"});
   }
 
   void review_links() {

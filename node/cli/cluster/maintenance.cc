@@ -38,6 +38,11 @@ crdt::Result<nlohmann::json> window_request(const MaintenanceOptions& options) {
     const std::size_t equals = word.find('=');
     if (equals == std::string_view::npos)
       return crdt::Error("expected NAME=VALUE; found " + slack::quote_typed(word));
+    if (word.find(',') != std::string_view::npos) {
+      return crdt::Error(
+          "separate labels with spaces, and repeat a name for alternatives, as in env=a env=b; "
+          "write * for a comma in a value");
+    }
     body["match"][std::string(slack::trim(word.substr(0, equals)))].push_back(
         word.substr(equals + 1));
   }

@@ -42,9 +42,13 @@ std::vector<std::string> read_templates(const ValueReader& value) {
     templates.push_back(item.text(1, kTemplateCharsMax));
     const std::string& text = templates.back();
     // The syntax of another tool would be a constant, and give all alerts the same key.
-    const bool is_foreign = text.starts_with("$.") || text.find("{{") != text.npos;
-    if (is_foreign || !for_each_placeholder(text, [](auto, auto) {})) {
-      item.fail("expected placeholders such as ${monitor.name}");
+    bool is_foreign = text.find("{{") != text.npos ||
+                      (text.size() > 1 && text[0] == '$' && (text[1] == '.' || is_letter(text[1])));
+    const auto check_path = [&](std::string_view, std::string_view path) {
+      is_foreign |= path.starts_with('$') || path.find('[') != path.npos;
+    };
+    if (!for_each_placeholder(text, check_path) || is_foreign) {
+      item.fail("expected placeholders such as ${monitor.name} or ${items.0.id}");
     }
   }
   return templates;
@@ -168,6 +172,11 @@ crdt::Result<Mapping> parse_mapping(std::string_view json) {
   for (const std::string& text : mapping.status.templates) {
     if (mapping.status.map.empty() && text.find("${") == text.npos && !action_of_status(text))
       root["status"].fail("expected firing, resolved, ignore or a placeholder such as ${state}");
+  }
+  for (const std::string& text : mapping.key.templates) {
+    if (text.find("${") == text.npos)
+      root["key"].fail(
+          "expected a placeholder such as ${check.id}; a constant would make all alerts one");
   }
   for (const std::string& name : root["labels"].keys()) {
     mapping.labels[name] = read_mapped_field(root["labels"][name]);

@@ -83,6 +83,8 @@ void HeartbeatMonitor::examine(const std::string& name) {
   if (!state || !alert) return;
   const bool missing = is_missing(name, *state);
   const bool reported = state->missed.contains(state->beat);
+  missing_.erase(name);
+  if (missing || (reported && state->heartbeat)) missing_.insert(name);
   const bool raises = missing && !(reported && alert->firing()) &&
                       !(crdt::planted(crdt::Bug::kHeartbeatAlertsOnce) && !alert->listings.empty());
   const bool resolves = !missing && alert->firing() && !(reported && state->heartbeat);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 
 #include "slack/alerts/front/intake_setup.h"
@@ -19,6 +20,7 @@ class HeartbeatMonitor {
   // For a change to the heartbeat's declaration or its beats.
   void changed(const std::string& name) { queue_.wait_until(name, context_.now().steady); }
   [[nodiscard]] std::optional<crdt::Instant> tick();
+  [[nodiscard]] std::size_t missing_count() const { return missing_.size(); }
 
  private:
   // When this peer first saw the present beat and declaration.
@@ -38,6 +40,7 @@ class HeartbeatMonitor {
   FeatureContext& context_;
   work::Queue<std::string, Watch> queue_;
   std::optional<crdt::Instant> started_;
+  std::set<std::string> missing_;
 };
 
 }  // namespace slack::alerts

@@ -5,6 +5,7 @@
 #include "slack/json/json_reader.h"
 #include "slack/paging/providers/mail.h"
 #include "slack/paging/providers/twilio.h"
+#include "slack/text/ascii.h"
 #include "slack/text/calendar.h"
 #include "slack/text/typed_text.h"
 #include "slack/work/webhook_signature.h"
@@ -166,6 +167,10 @@ SendResult read_send_result(const Notification& notification, const HttpResult& 
   if (result.status == 0) return {result.error.empty() ? "there was no answer" : result.error};
   const Channel channel = notification.contact.channel;
   const nlohmann::json body = parse_json(result.body).value_or(nullptr);
+  if (channel == Channel::kPagerDuty && result.status == 400 &&
+      to_lower(result.body).find("routing") != std::string::npos) {
+    return {"HTTP 400, the routing key was refused", true};
+  }
   if (result.status / 100 != 2) return read_refusal(channel, result.status, body);
   if (channel == Channel::kNtfy || channel == Channel::kPagerDuty)
     return {.external_id = notification.id};

@@ -156,6 +156,9 @@ TEST(SendersToken, ReachesNoFileOfAPeerThatLogsAtDebugLevel) {
       {{"POST", "/v2/alerts?apiKey=" + key, {}, "{}"}, 400},
       {{"POST", "/api/v1/alerts/unknown?token=" + key, {}, generic}, 404},
       {{"POST", "/api/v1/alerts/generic&token=" + key, {}, generic}, 401},
+      {{"POST", "/api/v1/alerts/generic/" + key, {}, generic}, 401},
+      {{"POST", "/api/v1/alerts/generic/?token=" + key, {}, generic}, 200},
+      {{"POST", "/v2/enqueue/", {}, event}, 202},
       {{"GET", "/api/v1/alerts/heartbeats/unknown?token=" + key, {}, ""}, 404},
       {{"POST", "/api/v1/alert/generic?token=" + key, {}, generic}, 401},
       {{"POST", "/api/v1/alerts/generic?token=" + key, {}, std::string(2 << 20, ' ')}, 413}};

@@ -1,6 +1,8 @@
 // Heartbeats that Muster expects, and the one that it sends.
 #include "tests/node/replica/paging/pager.h"
 
+#include "slack/alerts/hooks.h"
+
 namespace tests::paging {
 namespace {
 
@@ -43,9 +45,27 @@ TEST(Heartbeats, OneThatNeverArrivesOpensOneIncidentUntilItHasComeBack) {
   team.command("resolve");
   team.wait(2min);
   EXPECT_TRUE(team.only().resolved);
+  const slack::Hooks hooks = slack::alerts::alert_hooks();
+  const slack::HealthCheck& doctor = hooks.health_checks.back();
+  EXPECT_THAT(doctor.check(team.read('/' + std::string(doctor.path))),
+              ElementsAre(testing::Field(&slack::Finding::name, "missing-heartbeat")));
+  EXPECT_THAT(team.metrics(), HasSubstr("muster_heartbeats_missing 1"));
   send_beat(team);
+  team.wait(1s);
+  EXPECT_THAT(team.metrics(), HasSubstr("muster_heartbeats_missing 0"));
   team.wait(45s);
   EXPECT_THAT(team.incidents(), SizeIs(2));
+}
+
+TEST(Heartbeats, AMistypedSeverityGivesAWarningAsInASource) {
+  Pager team;
+  const json warnings = team.apply(json::parse(R"({
+      "heartbeats": {"a": {"every": "1m", "severity": "critcal"}, "b": {"every": "1m", "severity": 2}},
+      "sources": {"c": {"title": "t", "severity": {"from": "${p}", "map": {"1": "hgih", "*": "low"}}},
+                  "d": {"title": "t", "severity": "${level}"}}})"))["warnings"];
+  EXPECT_THAT(warnings.get<std::vector<std::string>>(),
+              ElementsAre(HasSubstr("heartbeats.a.severity: \"critcal"),
+                          HasSubstr("sources.c.severity: \"hgih")));
 }
 
 TEST(Heartbeats, TheEndOfAWatchdogAlertIsNoBeat) {

@@ -90,6 +90,22 @@ TEST(Maintenance, OtherAlertsPageAndTheirAcknowledgementLeavesTheHeldOne) {
   EXPECT_THAT(team.last("ntfy").fields.value("message", ""), HasSubstr("staging1"));
 }
 
+TEST(Maintenance, ARepeatThatTheWindowDoesNotCoverReleasesThePage) {
+  Pager team;
+  hold_pages(team, "1h", {{"host", "db-1"}});
+  const auto trigger = [&](const char* host) {
+    team.write(
+        "POST", "/alerts/generic",
+        {{"title", "Down"}, {"key", "db"}, {"severity", "critical"}, {"labels", {{"host", host}}}});
+    team.wait(5s);
+  };
+  trigger("db-1");
+  trigger("db-1");
+  EXPECT_THAT(team.received(), IsEmpty());
+  trigger("db-2");
+  EXPECT_THAT(team.received(), ElementsAre("ntfy ann"));
+}
+
 TEST(Maintenance, EachAlertWaitsForItsOwnWindow) {
   Pager team;
   hold_pages(team, "1m", {{"instance", "web1"}});

@@ -59,6 +59,14 @@ TEST(PagerDutyStep, TheEventIsResolvedDaysLaterDespiteARateLimit) {
   EXPECT_THAT(resolved_in_pagerduty(team), ElementsAre(team.last("pagerduty").fields["dedup_key"]));
 }
 
+TEST(PagerDutyStep, ARefusedKeyIsNamedAsTheCause) {
+  Pager team(kPagerDutyPolicy);
+  team.fault = [](const Request&) { return slack::HttpResult{400, {}, {}, "Invalid routing key"}; };
+  team.fire();
+  team.wait(5s);
+  EXPECT_THAT(team.read("/on-call/warnings").dump(), HasSubstr("the routing key was refused"));
+}
+
 TEST(PagerDutyStep, AServiceWithoutAKeyIsReportedAndTheNextStepFollows) {
   Pager team;
   json file = kPagerDutyPolicy;
