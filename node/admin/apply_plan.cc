@@ -19,10 +19,12 @@ crdt::Result<void> plan_key(const std::string& key, const std::string& path,
                             const nlohmann::json& value, const StoredSettings& stored,
                             ApplyPlan& plan) {
   if (!value.is_null()) {
-    // At the root of a value, the check would blame the shell's quoting for a string.
-    if (!value.is_object()) return crdt::Error(path + ": expected an object, or null to delete it");
     if (const auto valid = check_config_value(key, slack::json_text(value)); !valid) {
       const std::string& message = valid.error().message;
+      // For a string, the check would blame the JSON syntax.
+      if (message.starts_with("$: expected an object")) {
+        return crdt::Error(path + ": expected an object, or null to delete it");
+      }
       return crdt::Error(path + (message.starts_with('$') ? message.substr(1) : ": " + message));
     }
   }

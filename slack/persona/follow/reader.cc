@@ -1,10 +1,12 @@
 #include "slack/persona/follow/reader.h"
 
+#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "slack/json/json_file.h"
 #include "slack/persona/model/team_check.h"
 #include "slack/text/ascii.h"
+#include "slack/text/typed_text.h"
 
 namespace slack::persona {
 namespace {
@@ -13,7 +15,10 @@ namespace {
 crdt::Result<UsersFile> parse_followed_file(std::string_view bytes) {
   auto file = parse_users_file(bytes, Sources::kFiles);
   if (!file || !file->users.empty()) return file;
-  if (to_lower(decode_text_file(bytes).value()).find("users") != std::string::npos) return file;
+  const nlohmann::json root = parse_edited_file(bytes).value();
+  for (const auto& member : root.items()) {
+    if (to_lower(trim_typed(member.key())) == "users") return file;
+  }
   return crdt::Error(R"(the file lists no users; to remove all of them, write {"users": {}})");
 }
 

@@ -51,6 +51,8 @@ TEST_F(S3Follow, AppliesTheBucketsChangesAndReportsABrokenFile) {
   await_convergence(cluster);
   EXPECT_THAT(muster({"config", "set", "incident/personas", "https://archive/users.json"}),
               HasSubstr("expected a URL such as s3://"));
+  EXPECT_THAT(muster({"config", "set", "incident/personas", "s3://archive/users.json"}),
+              testing::AllOf(HasSubstr("s3://archive"), testing::Not(HasSubstr("Warning"))));
   muster({"config", "set", "incident/personas",
           R"({"follow": "s3://archive/our team/", "every_seconds": 1})"});
   await_report("has no s3 section");

@@ -129,6 +129,31 @@ TEST_F(PersonaFollow, ABrokenFileChangesNothingAndIsReportedOnce) {
   EXPECT_EQ(findings(), "");
 }
 
+TEST_F(PersonaFollow, OnlyTheKeyUsersLetsAFileRemoveEveryPair) {
+  const json before = get("/personas");
+  for (const char* text : {"# users of acme\n{}", R"({"lastUpdatedAt": "users"})"}) {
+    bucket.objects["users.json"] = text;
+    run();
+    EXPECT_THAT(findings(), HasSubstr("lists no users")) << text;
+    EXPECT_EQ(get("/personas"), before) << text;
+  }
+  bucket.objects["users.json"] = R"({" \u0055sers": {}})";
+  run();
+  EXPECT_EQ(findings(), "");
+  EXPECT_EQ(report()["pairs"], 0);
+}
+
+TEST_F(PersonaFollow, TheSettingCanBeOnlyAUrl) {
+  bucket.objects["other.json"] = R"({"U2": {":fire:": {"name": "Other"}}})";
+  configure("s3://personas/other.json");
+  run(70s);
+  EXPECT_EQ(pairs("U2")[":fire:"]["name"], "Other");
+  EXPECT_THAT(post("/apply", R"({"personas": "https://personas"})").body,
+              HasSubstr("$.personas: expected a URL such as s3://"));
+  EXPECT_THAT(post("/apply", R"({"alerts": "s3://personas"})").body,
+              HasSubstr("$.alerts: expected an object, or null to delete it"));
+}
+
 TEST_F(PersonaFollow, RemovesOnlyWhatTheFileAdded) {
   status(":palm_tree:");
   save(":coffee:", "Mine");
