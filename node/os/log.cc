@@ -1,11 +1,12 @@
 #include "node/os/log.h"
+#include "node/os/stream/writer.h"
 #include "slack/json/json_writer.h"
 
 #include <spdlog/logger.h>
 #include <spdlog/pattern_formatter.h>
 #include <spdlog/sinks/base_sink.h>
 #include <spdlog/sinks/rotating_file_sink.h>
-#include <spdlog/sinks/stdout_sinks.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <mutex>
@@ -29,15 +30,32 @@ spdlog::level::level_enum level_of(Level level) {
   return spdlog::level::err;
 }
 
-// A sink that fails does not keep a line from the others.
-std::vector<spdlog::sink_ptr> sinks_of(const LogConfig& config) {
-  if (config.uses_standard_error()) return {std::make_shared<spdlog::sinks::stderr_sink_mt>()};
+class LogStreamSink final : public spdlog::sinks::base_sink<std::mutex> {
+ public:
+  explicit LogStreamSink(StreamWriter& stream) : stream_(stream) {}
+
+ private:
+  void sink_it_(const spdlog::details::log_msg& message) override {
+    spdlog::memory_buf_t line;
+    formatter_->format(message, line);
+    stream_.write({line.data(), line.size()});
+  }
+
+  void flush_() override {}
+
+  StreamWriter& stream_;
+};
+
+// A sink that fails or stalls does not keep a line from the others.
+std::vector<spdlog::sink_ptr> sinks_of(const LogConfig& config, StreamWriter& output,
+                                       StreamWriter& error) {
+  if (config.uses_standard_error()) return {std::make_shared<LogStreamSink>(error)};
   std::vector<spdlog::sink_ptr> sinks;
   if (!config.file.empty()) {
     sinks.push_back(std::make_shared<spdlog::sinks::rotating_file_sink_mt>(
         config.file, config.rotate_bytes, config.rotate_files));
   }
-  if (config.standard_output) sinks.push_back(std::make_shared<spdlog::sinks::stdout_sink_mt>());
+  if (config.standard_output) sinks.push_back(std::make_shared<LogStreamSink>(output));
   return sinks;
 }
 
@@ -94,6 +112,12 @@ class LogCopySink final : public spdlog::sinks::base_sink<std::mutex> {
 
 class Log::Spdlog {
  public:
+  // Each stream's thread can log to the other stream, so both stop before either is destroyed.
+  ~Spdlog() {
+    standard_output.stop();
+    standard_error.stop();
+  }
+
   void write(Level level, std::string_view text, const Uuid& request) {
     const std::string line = config.format == LogFormat::kText ? text_log_fields(text, request)
                                                                : json_log_fields(text, request);
@@ -101,8 +125,9 @@ class Log::Spdlog {
   }
 
   crdt::Result<void> open(const LogConfig& next) {
+    const std::scoped_lock lock(opening);
     try {
-      logger.sinks() = sinks_of(next);
+      logger.sinks() = sinks_of(next, standard_output, standard_error);
     } catch (const spdlog::spdlog_ex& error) {
       return crdt::Error("cannot open the log: " + std::string(error.what()) +
                          "; set log.file to a path that this user can write");
@@ -113,9 +138,22 @@ class Log::Spdlog {
     return {};
   }
 
+  StreamWriter::OnRecovered reporter_for(const char* stream) {
+    return [this, stream](std::size_t dropped) {
+      const std::scoped_lock lock(opening);
+      write(Level::kWarning,
+            std::string(stream) +
+                " is being read again; log lines dropped from it: " + std::to_string(dropped),
+            {});
+    };
+  }
+
   LogConfig config;
   spdlog::logger logger{"muster"};
   std::shared_ptr<LogCopySink> copy = std::make_shared<LogCopySink>();
+  std::mutex opening;  // Keeps the streams' threads from logging during open().
+  StreamWriter standard_output{STDOUT_FILENO, reporter_for("standard output")};
+  StreamWriter standard_error{STDERR_FILENO, reporter_for("standard error")};
 };
 
 crdt::Result<std::unique_ptr<Log>> Log::open(const LogConfig& config) {
@@ -129,10 +167,10 @@ Log::Log() : spdlog_(std::make_unique<Spdlog>()) {
   // A line that says why a process ends must be there when it has ended.
   spdlog_->logger.flush_on(spdlog::level::debug);
   // Reported once: losing lines is no reason to stop serving.
-  spdlog_->logger.set_error_handler([said = false](const std::string& what) mutable {
-    if (!std::exchange(said, true))
-      std::fprintf(stderr, "cannot write to the log: %s\n", what.c_str());
-  });
+  spdlog_->logger.set_error_handler(
+      [&error = spdlog_->standard_error, said = false](const std::string& what) mutable {
+        if (!std::exchange(said, true)) error.write("cannot write to the log: " + what + "\n");
+      });
 }
 
 Log::~Log() = default;

@@ -6,7 +6,6 @@
 #include <CLI/CLI.hpp>
 #include <csignal>
 #include <exception>
-#include <iostream>
 #include <memory>
 #include <string>
 
@@ -15,6 +14,7 @@
 #include "node/config/config.h"
 #include "node/os/log.h"
 #include "node/os/rights.h"
+#include "node/os/stream/writer.h"
 #include "node/server/server.h"
 
 namespace node::cli {
@@ -41,13 +41,19 @@ bool logs_to_terminal(const LogConfig& log) {
   return log.uses_standard_error() && ::isatty(STDERR_FILENO) == 1;
 }
 
+// Like failed(), but a reader of standard error that has stalled cannot prevent the exit.
+int serve_failed(const crdt::Error& error, int code) {
+  StreamWriter(STDERR_FILENO).write("muster: " + escape_control(error.message) + "\n");
+  return code;
+}
+
 // Whoever started the node waits for this line: from here on all listeners answer.
-void say_listening(const ServeOptions& options, const std::string& addresses,
-                   bool log_on_terminal) {
+void say_listening(const ServeOptions& options, const std::string& addresses, bool log_on_terminal,
+                   StreamWriter& output) {
   const std::string line = "listening " + addresses + "\n";
   if (options.ready_fd == kStdout) {
     const bool logged = log_on_terminal && ::isatty(kStdout) == 1;  // Then it has been read there.
-    if (!logged) std::cout << line << std::flush;
+    if (!logged) output.write(line);
     return;
   }
   if (::write(options.ready_fd, line.data(), line.size()) < 0) {
@@ -67,40 +73,43 @@ crdt::Result<void> refuse_root(const ServeOptions& options, const std::string& p
 
 int serve(const ServeOptions& options) {
   if (options.ready_fd != kStdout && ::fcntl(options.ready_fd, F_GETFD) < 0) {
-    return failed(crdt::Error("--ready-fd is not an open descriptor; open it as in: muster serve "
-                              "--ready-fd 3 3>FILE"),
-                  kUnusable);
+    return serve_failed(
+        crdt::Error("--ready-fd is not an open descriptor; open it as in: muster serve "
+                    "--ready-fd 3 3>FILE"),
+        kUnusable);
   }
   prepare_process();
   if (const auto own = refuse_root(options, options.config); !own) {
-    return failed(own.error(), kUnusable);
+    return serve_failed(own.error(), kUnusable);
   }
   auto config = load_config(options.config);
-  if (!config) return failed(config.error(), kUnusable);
+  if (!config) return serve_failed(config.error(), kUnusable);
   if (const auto own = refuse_root(options, config->data_dir); !own) {
-    return failed(own.error(), kUnusable);
+    return serve_failed(own.error(), kUnusable);
   }
   config->accept_restored = options.accept_restored;
   const auto log = Log::open(config->log);
-  if (!log) return failed(log.error(), kUnusable);
+  if (!log) return serve_failed(log.error(), kUnusable);
   for (const std::string& warning : config->warnings) (*log)->write(Level::kWarning, warning);
   const auto server = Server::open(*config, **log);
   if (!server) {
     const StartFailure& failure = server.error();
     if (!config->log.uses_standard_error()) (*log)->write(Level::kError, failure.error.message);
-    return failed(failure.error, failure.lasts ? kUnusable : kFailed);
+    return serve_failed(failure.error, failure.lasts ? kUnusable : kFailed);
   }
   const std::string addresses = "slack=" + (*server)->slack_address() +
                                 " admin=" + (*server)->admin_address() +
                                 " peers=" + (*server)->peers_address();
   (*log)->write(Level::kInfo, "listening: " + config->replica.name + " of " +
                                   config->replica.gossip.cluster + ", " + addresses);
-  say_listening(options, addresses, (*log)->writes(Level::kInfo) && logs_to_terminal(config->log));
+  StreamWriter output(kStdout);
+  say_listening(options, addresses, (*log)->writes(Level::kInfo) && logs_to_terminal(config->log),
+                output);
   try {
     (*server)->run();
   } catch (const std::exception& error) {
     (*log)->write(Level::kError, std::string("stopping after a fatal error: ") + error.what());
-    throw;
+    return serve_failed(crdt::Error(error.what()), kFailed);
   }
   (*log)->write(Level::kInfo, "stopped");
   return kDone;

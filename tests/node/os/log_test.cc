@@ -1,8 +1,14 @@
 #include "node/os/log.h"
 
+#include <fcntl.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <poll.h>
+#include <unistd.h>
 
+#include <algorithm>
+#include <array>
+#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
@@ -67,6 +73,84 @@ TEST_F(LogTest, AFullDiskDoesNotStopStandardOutput) {
   log->write(Level::kInfo, "first");
   log->write(Level::kInfo, "second");
   EXPECT_THAT(testing::internal::GetCapturedStdout(), MatchesRegex(".* first\n.* second\n"));
+}
+
+// Replaces a standard stream with a pipe that is read only on request.
+class PipedStream {
+ public:
+  explicit PipedStream(int stream) : stream_(stream), saved_(::dup(stream)) {
+    std::fflush(nullptr);
+    EXPECT_EQ(::pipe(ends_.data()), 0);
+    ::dup2(ends_[1], stream_);
+  }
+  ~PipedStream() {
+    ::dup2(saved_, stream_);
+    for (const int descriptor : {saved_, ends_[0], ends_[1]}) ::close(descriptor);
+  }
+
+  [[nodiscard]] bool is_blocking() const { return (::fcntl(ends_[1], F_GETFL) & O_NONBLOCK) == 0; }
+
+  // Reads until a complete line has `marker`.
+  [[nodiscard]] std::string read_through(const std::string& marker) const {
+    std::string text;
+    std::array<char, 65536> block{};
+    pollfd entry{ends_[0], POLLIN, 0};
+    while (text.find('\n', text.find(marker)) == std::string::npos &&
+           ::poll(&entry, 1, 60'000) > 0) {
+      const ssize_t count = ::read(ends_[0], block.data(), block.size());
+      if (count <= 0) break;
+      text.append(block.data(), static_cast<std::size_t>(count));
+    }
+    return text;
+  }
+
+ private:
+  int stream_;
+  int saved_;
+  std::array<int, 2> ends_{};
+};
+
+constexpr std::ptrdiff_t kFloodLines = 3000;  // 3 MB, which is more than a pipe and the queue hold.
+
+void flood_log(Log& log) {
+  for (std::ptrdiff_t i = 0; i < kFloodLines; ++i) log.write(Level::kInfo, std::string(1000, 'x'));
+}
+
+TEST_F(LogTest, AStalledReaderLosesCountedLinesAndTheFileLosesNone) {
+  config.standard_output = true;
+  for (const int stream : {STDOUT_FILENO, STDERR_FILENO}) {
+    std::string backlog;
+    std::string later;
+    bool blocking = false;
+    {
+      const PipedStream pipe(stream);
+      auto log = *Log::open(stream == STDOUT_FILENO ? config : LogConfig{});
+      flood_log(*log);
+      blocking = log->reopen() && pipe.is_blocking();
+      backlog = pipe.read_through("dropped");
+      log->write(Level::kInfo, "later");
+      later = pipe.read_through("later");
+    }
+    const auto dropped = kFloodLines - (std::ranges::count(backlog, '\n') - 1);
+    const std::string notice =
+        std::string(" warning standard ") + (stream == STDOUT_FILENO ? "output" : "error") +
+        " is being read again; log lines dropped from it: " + std::to_string(dropped) + "\n";
+    EXPECT_TRUE(blocking);
+    EXPECT_GT(dropped, 0);
+    EXPECT_TRUE(backlog.ends_with(notice)) << notice;
+    EXPECT_THAT(later, MatchesRegex("[^ ]* info later\n"));
+  }
+  EXPECT_EQ(std::ranges::count(text(), '\n'), kFloodLines + 2);
+  EXPECT_NE(text().find("standard output is being read again"), std::string::npos);
+}
+
+TEST_F(LogTest, ClosesWhileItsReaderIsStalled) {
+  config.standard_output = true;
+  {
+    const PipedStream pipe(STDOUT_FILENO);
+    flood_log(**Log::open(config));
+  }
+  EXPECT_EQ(std::ranges::count(text(), '\n'), kFloodLines);
 }
 
 TEST_F(LogTest, LeavesOutWhatIsBelowItsLevel) {
