@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "node/config/base_url.h"
+#include "node/config/check.h"
 #include "node/config/files.h"
 #include "node/config/member_secrets.h"
 #include "node/config/sections.h"
@@ -32,7 +33,7 @@ class Loader {
   Loader(const nlohmann::json& json, std::filesystem::path folder, ConfigInputs& inputs)
       : root_(json, error, "", &config.values), files_(std::move(folder), root_, config, inputs) {}
 
-  void load() {
+  void load(ConfigCheck depth = ConfigCheck::kKeysAndSecrets) {
     config.replica.name = root_.name("name");
     const std::string letter = root_.text("letter");
     if (letter.size() != 1 || letter[0] < 'a' || letter[0] > 'z') {
@@ -49,7 +50,7 @@ class Loader {
         root_.number_or("drain_ms", static_cast<std::uint64_t>(config.drain.count()), 0, 600'000));
     load_sections();
     if (!error) check_listeners();
-    files_.run_deferred();
+    if (depth == ConfigCheck::kKeysAndSecrets) files_.run_deferred();
   }
 
   Config config;
@@ -229,6 +230,16 @@ crdt::Result<Config> load_config(const std::string& path, ConfigInputs& inputs) 
   if (loader.error) return crdt::Error(path + ": " + loader.error->message);
   loader.config.file = std::filesystem::absolute(path).string();
   return std::move(loader.config);
+}
+
+crdt::Result<void> check_config(std::string_view text, const std::string& path, ConfigCheck depth) {
+  const auto json = parse_config(text, path);
+  if (!json) return json.error();
+  ConfigInputs inputs;
+  Loader loader(*json, std::filesystem::absolute(path).parent_path(), inputs);
+  loader.load(depth);
+  if (loader.error) return *loader.error;
+  return {};
 }
 
 crdt::Result<StorePlace> store_place_in(const std::string& path) {

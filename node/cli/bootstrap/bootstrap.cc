@@ -11,6 +11,7 @@
 #include "node/cli/cluster/node_files.h"
 #include "node/cli/cluster/operator_key.h"
 #include "node/config/files.h"
+#include "node/core/display_text.h"
 #include "node/os/entropy.h"
 #include "node/os/named_file.h"
 #include "node/os/rights.h"
@@ -31,6 +32,7 @@ struct BootstrapPeerOptions {
   std::string dir = "/var/lib/muster";
   std::string name;
   std::string settings;
+  bool strict = false;
 };
 
 struct BootstrapRekeyOptions {
@@ -109,8 +111,11 @@ int run_bootstrap_peer(const BootstrapPeerOptions& options) {
   if (const auto entered = enter_dir(options.dir); !entered) {
     return failed(entered.error(), kUnusable);
   }
-  const auto created = prepare_peer_directory(options.dir, *keys, peer, *config);
+  const auto created = prepare_peer_directory(options.dir, *keys, peer);
   if (!created) return failed(created.error(), kUnusable);
+  const auto warning = install_config(options.dir, *config, options.strict);
+  if (!warning) return failed(warning.error(), kUnusable);
+  if (!warning->empty()) std::cerr << "muster: WARNING: " << escape_control(*warning) << "\n";
   std::cout << (*created ? "Created" : "Found") << " peer " << name << " of cluster "
             << keys->cluster << " in " << options.dir << ".\n";
   return kDone;
@@ -172,8 +177,11 @@ void add_bootstrap_peer(CLI::App& parent, Action& action) {
   command->add_option("--name", options->name, "The peer's name; default: the host name");
   command->add_option("--settings", options->settings, "JSON object to merge into config.json")
       ->envname("MUSTER_SETTINGS");
+  command->add_flag("--strict", options->strict,
+                    "Also read the secrets, and exit with 2 if anything is invalid");
   command->footer(
       "Every run rewrites config.json from the defaults and the settings. Keys and data are kept.\n"
+      "If a key or a value is invalid, a valid config.json is kept, with a warning.\n"
       "\nExample:\n  muster bootstrap peer --file bootstrap.json \\\n"
       "    --settings '{\"slack\": {\"signing_secret_env\": \"SLACK_SIGNING_SECRET\"}}'");
   command->callback(

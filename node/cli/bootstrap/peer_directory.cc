@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "crdt/base/bytes.h"
+#include "node/config/check.h"
 #include "node/config/config.h"
 #include "node/config/files.h"
 #include "node/config/membership_file.h"
@@ -41,6 +42,13 @@ crdt::Result<void> expect_key_file(const std::string& path, const std::string& h
   if (!file) return file.error();
   if (without_padding(file->text) != hex) return crdt::Error(conflict);
   return {};
+}
+
+// A script may add Slack's credentials to config.json before it starts the peer.
+bool lacks_only_credentials(const std::string& config, const std::string& path) {
+  auto completed = nlohmann::json::parse(config);
+  completed.merge_patch({{"slack", {{"signing_secret_env", "SLACK_SIGNING_SECRET"}}}});
+  return check_config(completed.dump(), path, ConfigCheck::kKeys).has_value();
 }
 
 }  // namespace
@@ -79,7 +87,7 @@ crdt::Result<std::string> bootstrap_config(const ClusterKeys& keys, const PeerKe
 }
 
 crdt::Result<bool> prepare_peer_directory(const std::string& dir, const ClusterKeys& keys,
-                                          const PeerKeys& peer, const std::string& config) {
+                                          const PeerKeys& peer) {
   if (!is_missing_file(dir + "/data.mdb")) {
     return crdt::Error(dir + " holds the store of a peer that was set up by hand; keep that " +
                        "peer's configuration, or use an empty directory");
@@ -108,13 +116,32 @@ crdt::Result<bool> prepare_peer_directory(const std::string& dir, const ClusterK
     if (!is_missing_file(dir + file)) continue;
     if (const auto written = replace_file(dir + file, text); !written) return written.error();
   }
-  // Skipping an unchanged file lets a peer with a full disk restart.
-  const auto current = read_text_file(dir + "/config.json");
-  if (current && current->text == config) return is_new;
-  if (const auto written = replace_file(dir + "/config.json", config); !written) {
-    return written.error();
-  }
   return is_new;
+}
+
+crdt::Result<std::string> install_config(const std::string& dir, const std::string& config,
+                                         bool strict) {
+  const std::string path = dir + "/config.json";
+  const auto current = read_text_file(path);
+  // An init container does not see the peer's secrets, so they are read only on request.
+  const auto valid =
+      check_config(config, path, strict ? ConfigCheck::kKeysAndSecrets : ConfigCheck::kKeys);
+  std::string warning;
+  if (!valid) {
+    const std::string fault = "the settings are invalid: " + valid.error().message;
+    if (strict) return crdt::Error(fault);
+    if (current && check_config(current->text, path, ConfigCheck::kKeys)) {
+      return {boost::system::in_place_value,
+              fault + ". NONE OF THEM WERE APPLIED: the peer keeps its previous " + path};
+    }
+    if (!lacks_only_credentials(config, path)) return crdt::Error(fault);
+    warning = "the peer cannot start yet: " + valid.error().message;
+  }
+  // Skipping an unchanged file lets a peer with a full disk restart.
+  if (!current || current->text != config) {
+    if (const auto written = replace_file(path, config); !written) return written.error();
+  }
+  return {boost::system::in_place_value, std::move(warning)};
 }
 
 }  // namespace node::cli

@@ -8,6 +8,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "tests/support/deployment.h"
@@ -52,6 +53,17 @@ class Bootstrap : public testing::Test {
     processes_.at(peer) = node::cli::start_serving(muster_binary(), config(peer),
                                                    path(name(peer) + ".log"), Process::kPatience)
                               .value();
+  }
+  // Returns the exit code and the output of `muster bootstrap peer` for peer 0.
+  [[nodiscard]] std::pair<int, std::string> prepare(const std::string& settings,
+                                                    bool strict = false) const {
+    std::vector<std::string> line{muster_binary(),   "bootstrap",  "peer",  "--file",
+                                  path("keys.json"), "--name",     name(0), "--dir",
+                                  path(name(0)),     "--settings", settings};
+    if (strict) line.emplace_back("--strict");
+    Process process(line);
+    const int code = process.finish();
+    return {code, process.output()};
   }
   void kill(int peer) { processes_.at(peer).reset(); }
   void lose_volume(int peer) {
@@ -204,6 +216,41 @@ TEST_F(Bootstrap, AnAddedPeerCanBeDrainedRemovedAndBroughtBack) {
                   "--operator-key", operator_key()});
   start(3);
   ASSERT_TRUE(converges({0, 1, 2, 3}));
+}
+
+TEST_F(Bootstrap, InvalidSettingsNeverReplaceAValidConfiguration) {
+  using testing::HasSubstr;
+  using testing::Pair;
+  start(0);
+  kill(0);
+  const std::string before = node::read_text_file(config(0)).value().text;
+  const auto kept = [](const char* cause) {
+    return Pair(0, testing::AllOf(HasSubstr("WARNING"), HasSubstr(cause), HasSubstr("previous")));
+  };
+  EXPECT_THAT(prepare(R"({"lgo": {}})"), kept("lgo"));
+  EXPECT_THAT(prepare("{}"), kept("signing_secret"));
+  EXPECT_THAT(prepare(R"({"slack": {"signing_secret_env": "S"}, "paging": {"ntfy": 1}})"),
+              kept("paging.ntfy"));
+  EXPECT_THAT(prepare(R"({"lgo": {}})", true), Pair(2, HasSubstr("lgo")));
+  EXPECT_THAT(prepare(R"({"slack": {"signing_secret_file": "absent"}})", true),
+              Pair(2, HasSubstr("absent")));
+  EXPECT_THAT(prepare("{"), Pair(2, HasSubstr("invalid JSON")));
+  EXPECT_EQ(node::read_text_file(config(0)).value().text, before);
+  EXPECT_TRUE(
+      node::cli::start_serving(muster_binary(), config(0), path("kept.log"), Process::kPatience));
+}
+
+TEST_F(Bootstrap, ANewPeerNeedsValidSettingsButNotItsSecrets) {
+  using testing::HasSubstr;
+  using testing::Pair;
+  EXPECT_THAT(prepare(R"({"lgo": {}})"), Pair(2, HasSubstr("lgo")));
+  EXPECT_FALSE(std::filesystem::exists(config(0)));
+  EXPECT_THAT(prepare("{}"), Pair(0, HasSubstr("cannot start yet")));
+  EXPECT_TRUE(std::filesystem::exists(config(0)));
+  EXPECT_THAT(prepare(R"({"lgo": {}})"), Pair(2, HasSubstr("lgo")));
+  EXPECT_THAT(prepare(R"({"slack": {"signing_secret_file": "mounted-later"}})"),
+              Pair(0, testing::Not(HasSubstr("WARNING"))));
+  EXPECT_THAT(node::read_text_file(config(0)).value().text, HasSubstr("mounted-later"));
 }
 
 TEST_F(Bootstrap, InitNeverReplacesTheFile) {

@@ -27,8 +27,10 @@ class BootstrapFiles : public testing::Test {
   std::string prepare(const ClusterKeys& from, std::size_t peer, const std::string& settings = "") {
     const auto config = bootstrap_config(from, from.peers[peer], settings);
     if (!config) return config.error().message;
-    const auto created = prepare_peer_directory(dir, from, from.peers[peer], *config);
+    const auto created = prepare_peer_directory(dir, from, from.peers[peer]);
     if (!created) return created.error().message;
+    const auto installed = install_config(dir, *config, /*strict=*/false);
+    if (!installed) return installed.error().message;
     return *created ? "new" : "existing";
   }
 
