@@ -1,10 +1,14 @@
 # The load balancer. It publishes the same routes as haproxy.cfg, and answers 404 to all others.
+# Port 443 also takes alerts.
 
 locals {
   listeners = {
     slack   = { port = 443, peer_port = 8080, paths = ["/slack/*", "/paging/*", "/onboard"] }
     console = { port = 8443, peer_port = 8081, paths = ["/ui", "/ui/*", "/api/v1/*", "/paging/*", "/v2/*"] }
   }
+
+  # Hosted monitors have no fixed addresses. Each of these routes needs a token.
+  alert_paths = ["/api/v1/alerts/*", "/v2/*"]
 
   routes = merge([for name, listener in local.listeners : {
     for path in listener.paths : "${name} ${path}" => { listener = name, path = path }
@@ -100,6 +104,22 @@ resource "aws_lb_listener_rule" "route" {
   action {
     type             = "forward"
     target_group_arn = aws_lb_target_group.this[each.value.listener].arn
+  }
+}
+
+resource "aws_lb_listener_rule" "alerts" {
+  listener_arn = aws_lb_listener.this["slack"].arn
+  priority     = 1
+
+  condition {
+    path_pattern {
+      values = local.alert_paths
+    }
+  }
+
+  action {
+    type             = "forward"
+    target_group_arn = aws_lb_target_group.this["console"].arn
   }
 }
 

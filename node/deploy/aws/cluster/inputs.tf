@@ -14,6 +14,10 @@ locals {
       listen     = "0.0.0.0:${local.listeners.console.peer_port}"
       public_url = "https://${var.host_name}:${local.listeners.console.port}"
     }
+    # Phones and Twilio are not in console_cidrs.
+    paging = {
+      public_url = "https://${var.host_name}"
+    }
     s3 = merge(var.s3, { instance_profile = true, backup_seconds = 3600, backup_keep = 48 })
   }
 }

@@ -41,15 +41,16 @@ install_package() {
   systemctl enable --now --no-block muster
 }
 
-# Replaces each file by renaming, because the running peer reads them once a second.
+# Writes the JSON object $1 as files in the folder $2. Replaces each file by renaming, because the
+# running peer reads them once a second.
 write_secrets() {
   local name path
-  mkdir -p "$dir/secrets"
+  mkdir -p "$2"
   for name in $(jq -r 'keys[]' <<<"$1"); do
-    jq -r --arg name "$name" '.[$name]' <<<"$1" >"$dir/secrets/.new"
-    mv "$dir/secrets/.new" "$dir/secrets/$name"
+    jq -r --arg name "$name" '.[$name]' <<<"$1" >"$2/.new"
+    mv "$2/.new" "$2/$name"
   done
-  for path in "$dir"/secrets/*; do
+  for path in "$2"/*; do
     jq -e --arg name "${path##*/}" 'has($name)' <<<"$1" >/dev/null || rm -f "$path"
   done
 }
@@ -67,15 +68,19 @@ reload() {
     <<<"$files" >/dev/null 2>&1 ||
     fail "$FILES_SECRET must be a JSON object of file names and strings: {\"bot-token\": \"...\"}"
   settings=$(download settings.json - | jq '.[0] * .[1]')
+  # A trial in another folder also finds a setting that names a missing secret.
+  write_secrets "$files" "$HOME/trial/secrets"
+  muster bootstrap peer --file - --dir "$HOME/trial" --name "$PEER" --settings "$settings" \
+    --strict <<<"$bootstrap" >/dev/null
   muster bootstrap peer --file - --dir "$dir" --name "$PEER" --settings "$settings" <<<"$bootstrap"
-  write_secrets "$files"
+  write_secrets "$files" "$dir/secrets"
 }
 
-# A peer that has run before must start during an outage of AWS's APIs.
+# A peer that has run before must start during an outage of AWS's APIs, or with invalid settings.
 start() {
   timeout "$start_seconds_max" "$0" reload && return
   [[ -f $dir/config.json ]] || exit 1
-  echo "muster-aws: starting with the previous settings and secrets" >&2
+  echo "muster-aws: WARNING: starting with the previous settings and secrets" >&2
 }
 
 case ${1:-} in

@@ -72,7 +72,7 @@ resource "aws_security_group" "balancer" {
   vpc_id      = local.vpc_id
 }
 
-# Slack publishes no addresses. Peers check the signature of each request.
+# Slack and hosted monitors have no fixed addresses. Peers check signatures and tokens.
 resource "aws_vpc_security_group_ingress_rule" "slack" {
   security_group_id = aws_security_group.balancer.id
   cidr_ipv4         = "0.0.0.0/0"

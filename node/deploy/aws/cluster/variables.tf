@@ -56,7 +56,7 @@ variable "certificate_arn" {
 }
 
 variable "console_cidrs" {
-  description = "Networks that may reach the console and the API on port 8443. Include those of your monitors."
+  description = "Networks that may reach the console and the API on port 8443. Monitors can use port 443."
   type        = list(string)
   default     = []
 }
@@ -74,7 +74,7 @@ variable "key_name" {
 }
 
 variable "settings" {
-  description = "Configuration keys to merge into the module's own. A null removes a key. Name a secret as secrets/NAME in a _file key."
+  description = "Configuration keys to merge into the module's own. A null removes a key. Name a secret as secrets/NAME in a _file key. The values are stored in the state."
   type        = any
   default     = {}
 

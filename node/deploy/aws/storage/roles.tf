@@ -33,6 +33,7 @@ resource "aws_iam_role" "read_write" {
   assume_role_policy = local.trust_policy
 }
 
+# A peer without s3.read_role_arn also reads through this role.
 resource "aws_iam_role_policy" "read_write" {
   for_each = { read = local.read_policy, write = local.write_policy }
 

@@ -84,6 +84,8 @@ async function appliesTheGuidesExample() {
 
 async function theReadOnlyPolicyHasNoWriteAction() {
   assert.deepEqual(actionsOf(readOnly), ["s3:GetObject", "s3:ListBucket"]);
+  assert.deepEqual(actionsOf(readWrite), ["s3:AbortMultipartUpload", "s3:DeleteObject",
+    "s3:GetObject", "s3:ListBucket", "s3:PutObject"]);
   assert.deepEqual(actionsOf("muster-production-peer"),
     ["secretsmanager:GetSecretValue", "sts:AssumeRole"]);
   const attached = await cloud.aws(["iam", "list-attached-role-policies", "--role-name", readOnly]);
@@ -101,6 +103,16 @@ async function theTrailRecordsTheBucketForNinetyDays() {
   assert.deepEqual(Rules.map((rule) => [rule.Status, rule.Expiration.Days]), [["Enabled", 90]]);
 }
 
+// The paths that the load balancer forwards from `port` to a peer's `peerPort`.
+function forwarded(port, peerPort) {
+  const listener = resources("aws_lb_listener").find((each) => each.port === port);
+  const group = resources("aws_lb_target_group").find((each) => each.port === peerPort);
+  return resources("aws_lb_listener_rule")
+    .filter((rule) => rule.listener_arn === listener.arn)
+    .filter((rule) => rule.action[0].target_group_arn === group.arn)
+    .flatMap((rule) => rule.condition[0].path_pattern[0].values).sort();
+}
+
 function threeZonesAreBehindTheRoutesOfHaproxy() {
   const machines = resources("aws_instance");
   const zones = machines.map(interfaceOf)
@@ -113,14 +125,9 @@ function threeZonesAreBehindTheRoutesOfHaproxy() {
       .filter((each) => each.target_group_arn === group.arn).map((each) => each.target_id);
     assert.deepEqual(targets.sort(), machines.map((each) => each.id).sort());
 
-    const listener = resources("aws_lb_listener").find((each) => each.port === port);
-    const published = resources("aws_lb_listener_rule")
-      .filter((rule) => rule.listener_arn === listener.arn)
-      .filter((rule) => rule.action[0].target_group_arn === group.arn)
-      .flatMap((rule) => rule.condition[0].path_pattern[0].values);
     const expected = [...frontends.next().value[1].matchAll(/\{ path(_beg)? (.*?) \}/g)]
       .flatMap(([, prefix, paths]) => paths.split(" ").map((path) => path + (prefix ? "*" : "")));
-    assert.deepEqual(published.sort(), expected.sort(), "balancer.tf must follow haproxy.cfg");
+    assert.deepEqual(forwarded(port, peerPort), expected.sort(), "must follow haproxy.cfg");
   }
 }
 
@@ -167,6 +174,31 @@ async function aReloadAppliesOnlyValidSecrets() {
   await peers[0].unitCommand("ExecReload");
   assert.deepEqual(files(), ["bot-token", "signing-secret"]);
   assert.equal(fs.statSync(`${peers[0].dir}/secrets/bot-token`).mode & 0o777, 0o600);
+}
+
+function linksInPagesLeadToThePublicPort() {
+  assert.deepEqual(JSON.parse(peers[0].read(`${peers[0].dir}/config.json`)).paging,
+    { public_url: "https://muster.example.com", ntfy: { url: "http://127.0.0.1:9" } });
+  assert.ok(forwarded(443, 8080).includes("/paging/*"));
+}
+
+async function invalidSettingsChangeNothing() {
+  const [{ content, key }] = resources("aws_s3_object").filter((each) => each.content);
+  const publish = async (text) => {
+    write("settings.json", text);
+    await cloud.aws(["s3", "cp", "--quiet", "settings.json", `s3://${bucket}/${key}`]);
+  };
+  const publishWith = (settings) => publish(JSON.stringify([JSON.parse(content)[0], settings]));
+  const files = () =>
+    ["config.json", "secrets/bot-token"].map((name) => peers[0].read(`${peers[0].dir}/${name}`));
+  const before = files();
+  await storeSecrets(JSON.stringify({ ...secrets, "bot-token": "xoxb-newer" }));
+  await publishWith({ lgo: {} });
+  assert.match(await peers[0].unitCommand("ExecStartPre"), /lgo.*WARNING: starting with the prev/s);
+  await publishWith({ slack: { signing_secret_file: "secrets/singing-secret" } });
+  await assert.rejects(peers[0].unitCommand("ExecReload"), /singing-secret/);
+  assert.deepEqual(files(), before);
+  await Promise.all([publish(content), storeSecrets(JSON.stringify(secrets))]);
 }
 
 let replacement;
@@ -216,9 +248,22 @@ async function dotSegmentsReachNoPrivateRoute() {
   const statusOf = async (path) =>
     (await once(http.get({ host: peers[0].address, port: 8081, path }), "response"))[0].statusCode;
   assert.equal(await statusOf("/healthz"), 200);
-  for (const path of ["/ui/../healthz", "/ui/%2e%2e/healthz", "/v2/../healthz"]) {
+  for (const path of ["/ui/../healthz", "/ui/%2e%2e/healthz", "/v2/../healthz",
+    "/api/v1/alerts/../../../healthz", "/api/v1/alerts/..%2f..%2f..%2fhealthz"]) {
     assert.ok([401, 404].includes(await statusOf(path)), path);
   }
+}
+
+async function thePublicPortTakesOnlyAlertsWithAToken() {
+  assert.deepEqual(forwarded(443, 8081), ["/api/v1/alerts/*", "/v2/*"]);
+  const token = (await peers[0].muster("admins", "grant", "monitor", "--role", "alerts")).trim();
+  const body = JSON.stringify({ title: "Disk", status: "resolved", key: "a" });
+  const post = async (path) =>
+    (await fetch(`http://${peers[0].address}:8081${path}`, { method: "POST", body })).status;
+  for (const path of ["/api/v1/alerts/generic", "/api/v1/alerts/heartbeats/a", "/v2/enqueue"]) {
+    assert.equal(await post(path), 401, path);
+  }
+  assert.ok(await post(`/api/v1/alerts/generic?token=${token}`) < 300);
 }
 
 async function theClusterFollowsUsersJson() {
@@ -275,8 +320,10 @@ try {
   for (const action of [
     theReadOnlyPolicyHasNoWriteAction, theTrailRecordsTheBucketForNinetyDays,
     threeZonesAreBehindTheRoutesOfHaproxy, peersWaitForTheirSecrets,
-    aReloadAppliesOnlyValidSecrets, motoEnforcesThePolicies, threePeersFormAClusterAndBackUp,
-    dotSegmentsReachNoPrivateRoute, theClusterFollowsUsersJson, aReplacedMachineSyncsFromTheOthers,
+    aReloadAppliesOnlyValidSecrets, linksInPagesLeadToThePublicPort, invalidSettingsChangeNothing,
+    motoEnforcesThePolicies, threePeersFormAClusterAndBackUp, dotSegmentsReachNoPrivateRoute,
+    thePublicPortTakesOnlyAlertsWithAToken, theClusterFollowsUsersJson,
+    aReplacedMachineSyncsFromTheOthers,
     aRestoreOfAllDisksUsesOnlyTheReadOnlyRole, eachRequestUsedTheRoleForItsMethod,
     theStateHoldsNoSecret,
   ]) await step(action);

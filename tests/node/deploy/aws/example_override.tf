@@ -12,7 +12,8 @@ module "cluster" {
   certificate_arn   = var.certificate_arn
 
   settings = {
-    slack = { api_url = "http://127.0.0.1:9/api/" }
+    slack  = { api_url = "http://127.0.0.1:9/api/" }
+    paging = { ntfy = { url = "http://127.0.0.1:9" } }
     s3 = {
       endpoint          = "http://127.0.0.1:4566"
       metadata_endpoint = "http://127.0.0.1:1338"

@@ -38,11 +38,11 @@ export class Instance {
     return fs.readFileSync(path.resolve(this.root, file), "utf8");
   }
 
-  // Runs the drop-in's ExecStartPre or ExecReload, without runuser.
+  // Runs the drop-in's ExecStartPre or ExecReload, without runuser. Returns its standard error.
   async unitCommand(key, variables = {}) {
     const dropIn = this.read("etc/systemd/system/muster.service.d/aws.conf");
     const command = dropIn.match(`\n${key}=\\+\\S+/runuser -u muster -- (.*)`)[1];
-    await run(command.split(" "), { env: { ...this.env, ...variables } });
+    return run(["sh", "-c", `${command} 3>&1 1>&2 2>&3`], { env: { ...this.env, ...variables } });
   }
 
   // The peers share one network, so each listens on its own loopback address.
