@@ -50,6 +50,9 @@ class SenderRole {
   std::uint64_t handovers_ = 0;
   crdt::Instant handed_over_at_ = crdt::Instant::min();
   bool owner_idle_ = false;
+  bool observed_ = false;
+  // The ring has changed, and the previous owner may still have a request under way.
+  bool awaits_predecessor_ = false;
   crdt::WallTime status_time_{};
   crdt::Instant heard_at_ = crdt::Instant::min();  // When another peer last wrote the status.
 };
