@@ -15,16 +15,16 @@ std::set<std::string> policies_for(const Rule& rule, const Severity* severity) {
 
 void page_for_alert(Draft& draft, const PageRequest& request, std::size_t policy_steps,
                     const oncall::Maintenance& maintenance) {
-  const auto is_covered = [&](const Labels& labels) {
-    return maintenance.covering(labels, draft.situation().now.cluster_time) != nullptr;
+  const auto is_covered = [&](const Labels& labels, const std::set<std::string>& ended) {
+    return maintenance.covering(labels, draft.situation().now.cluster_time, ended) != nullptr;
   };
   const auto is_held = [&](const Page& page) {
     return page.held() || (page.waiting() && page.has_alerts &&
                            std::ranges::all_of(page.firing_alerts, [&](const auto& alert) {
-                             return is_covered(alert.second);
+                             return is_covered(alert.second, page.ended_windows);
                            }));
   };
-  const bool held = is_covered(request.labels);
+  const bool held = is_covered(request.labels, {});
   const std::string name = request.unlisted ? std::string(kUnlistedFirings) : request.firing.text();
   std::vector<Page> pages = read_pages(draft.document());
   std::erase_if(pages, [&](const Page& page) {

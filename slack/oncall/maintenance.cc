@@ -121,10 +121,12 @@ const Window* Maintenance::find(std::string_view id) const {
   return found == windows_.end() ? nullptr : &*found;
 }
 
-const Window* Maintenance::covering(const Labels& labels, crdt::WallTime time) const {
+const Window* Maintenance::covering(const Labels& labels, crdt::WallTime time,
+                                    const std::set<std::string>& ended) const {
   const Window* found = nullptr;
   for (const Window& window : windows_) {
-    if (!window.is_active(time) || !matches_labels(window.match, labels)) continue;
+    if (!window.is_active(time) || ended.contains(window.id)) continue;
+    if (!matches_labels(window.match, labels)) continue;
     if (found == nullptr || found->end < window.end) found = &window;
   }
   return found;

@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,9 +45,11 @@ class Maintenance {
 
   // By start. Includes those that have ended recently.
   [[nodiscard]] const std::vector<Window>& windows() const { return windows_; }
-  // These return nullptr if there is none. The second prefers the window that ends last.
+  // These return nullptr if there is none. The second prefers the window that ends last, and
+  // skips those whose id is in `ended`.
   [[nodiscard]] const Window* find(std::string_view id) const;
-  [[nodiscard]] const Window* covering(const Labels& labels, crdt::WallTime time) const;
+  [[nodiscard]] const Window* covering(const Labels& labels, crdt::WallTime time,
+                                       const std::set<std::string>& ended = {}) const;
   // Returns the next start or end of any window.
   [[nodiscard]] std::optional<crdt::WallTime> next_change(crdt::WallTime after) const;
 

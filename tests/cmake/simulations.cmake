@@ -22,6 +22,8 @@ muster_simulation(simulation.seeds 20 "500 --every-mark" --minutes 5)
 muster_simulation(simulation.incident_seeds 4 100 --incidents 3 --minutes 3)
 # Pages, heartbeats and maintenance, with a provider that fails for some peers.
 muster_simulation(simulation.page_seeds 8 200 --pages 4 --minutes 3)
+# Released pages reach some peers long before the early end of their window does.
+muster_simulation(simulation.early_end_seed 1 1 --seed 46120002 --pages 4 --minutes 3 --faults=all)
 # The same workload must find the injected bugs of its features. The program compiles those folders
 # again with the bugs, so the linker does not take them from the library.
 muster_sources(planted_sources ../slack/alerts ../slack/paging ../slack/work planted)

@@ -34,6 +34,8 @@ class PageReader {
       if (!added) kept->second = common_labels(kept->second, labels);
     } else if (part == "over") {
       ended_.insert(name);
+    } else if (part == "after") {
+      page_.ended_windows.insert(name);
     } else if (part == "held") {
       auto hold = unpack<PageHold>(leaf.value);
       if (!page_.hold || page_.hold->at < hold.at) page_.hold = std::move(hold);

@@ -10,6 +10,7 @@
 //   alert/<firing>  the labels of each alert that the page is about
 //   over/<firing>   present once that alert has ended, or has moved to another page
 //   held            a PageHold, after which the page sends nothing more
+//   after/<window>  present if that window had ended when it released the page's alerts
 //   exhausted       present after the last step
 //   stopped         present once the incident has been closed
 //
@@ -20,6 +21,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -99,6 +101,7 @@ struct Page {
   bool has_alerts = false;
   bool exhausted = false;
   bool stopped = false;  // The incident was closed, or all of the page's alerts have ended.
+  std::set<std::string> ended_windows{};  // They do not hold it, even if this peer has no end yet.
 
   // Whether it has neither been acknowledged nor stopped.
   [[nodiscard]] bool waiting() const { return acknowledgements.empty() && !stopped; }

@@ -123,14 +123,18 @@ bool Escalator::apply_maintenance(const Turn& turn, const Maintenance& maintenan
   withdraw_pushes(turn);
   std::set<std::string> uncovered;
   for (const auto& [name, labels] : page.firing_alerts) {
-    if (maintenance.covering(labels, time) == nullptr) uncovered.insert(name);
+    if (maintenance.covering(labels, time, page.ended_windows) == nullptr) uncovered.insert(name);
   }
   if (uncovered.empty() || crdt::planted(crdt::Bug::kHeldPageNeverReleased)) return true;
   // The page can reach this peer before its window does.
-  const bool known = maintenance.find(page.hold->window) != nullptr;
-  change_at(turn, known ? now : steady_time_of(page.hold->until),
+  const Window* window = maintenance.find(page.hold->window);
+  // The new page can reach another peer before the window's early end does.
+  std::set<std::string> ended = page.ended_windows;
+  const bool ended_early = window != nullptr && window->end < page.hold->until;
+  if (ended_early && window->end <= time) ended.insert(page.hold->window);
+  change_at(turn, window != nullptr ? now : steady_time_of(page.hold->until),
             page_path(page.id, "released") + join_names(uncovered), kPagerActor,
-            [&](Draft& draft) { release_alerts(draft, page, uncovered); });
+            [&](Draft& draft) { release_alerts(draft, page, uncovered, ended); });
   return true;
 }
 

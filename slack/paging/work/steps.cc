@@ -109,7 +109,7 @@ std::optional<PageHold> hold_due(const Page& page, const Maintenance& maintenanc
   const crdt::WallTime time = maintenance_time(page, now);
   std::optional<PageHold> hold;
   for (const auto& [name, labels] : page.firing_alerts) {
-    const Window* window = maintenance.covering(labels, time);
+    const Window* window = maintenance.covering(labels, time, page.ended_windows);
     if (window == nullptr) return std::nullopt;
     if (!hold || window->end < hold->until) hold = {time, window->end, window->id};
   }
@@ -122,11 +122,15 @@ void hold_page(Draft& draft, const Page& page, const PageHold& hold) {
 }
 
 // An alert that another peer adds to the held page meanwhile is not over, and is released in turn.
-void release_alerts(Draft& draft, const Page& page, const std::set<std::string>& alerts) {
+void release_alerts(Draft& draft, const Page& page, const std::set<std::string>& alerts,
+                    const std::set<std::string>& ended_windows) {
   const bool whole = page.alerts_over == 0 && alerts.size() == page.firing_alerts.size();
   const std::string id =
       start_page(draft, page.start.target,
                  whole ? page.start.text : "Alerts are still firing after maintenance.");
+  for (const std::string& window : ended_windows) {
+    draft.edit().write(page_path(id, "after", window), "");
+  }
   for (const std::string& name : alerts) {
     draft.edit().write(page_path(id, "alert", name), encode_labels(page.firing_alerts.at(name)));
     draft.edit().write(page_path(page.id, "over", name), "");

@@ -32,6 +32,8 @@ void page_again(Draft& draft, const Page& page);
                                                crdt::WallTime now);
 void hold_page(Draft& draft, const Page& page, const PageHold& hold);
 // Moves some of a held page's firing alerts to a new page, which begins with the first step.
-void release_alerts(Draft& draft, const Page& page, const std::set<std::string>& alerts);
+// `ended_windows` will not hold that page.
+void release_alerts(Draft& draft, const Page& page, const std::set<std::string>& alerts,
+                    const std::set<std::string>& ended_windows);
 
 }  // namespace slack::paging
