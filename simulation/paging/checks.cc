@@ -14,6 +14,14 @@ constexpr Duration kReleasedWithin = 6s;
 // A peer does not notice that a clock was set until it examines the page again.
 constexpr Duration kClockNoticedWithin = 1min;
 
+// Whether an earlier page of the incident has a later start.
+bool follows_fast_clock(const PagingView& view, const StoredPage& stored) {
+  return std::ranges::any_of(view.pages, [&](const StoredPage& other) {
+    return other.incident == stored.incident && other.page.start.at > stored.page.start.at &&
+           other.page.start.generation < stored.page.start.generation;
+  });
+}
+
 }  // namespace
 
 void PagingChecks::fail(const char* kind, const char* property, const std::string& detail) {
@@ -29,9 +37,13 @@ void PagingChecks::attempted(const PageMessage& message, const PagingView& view,
       if (!stored.page.acknowledgements.empty()) {
         fail("safety", "no peer pages after it knows of the acknowledgement", what);
       }
+      PagingView known{{}, view.windows, {}};
+      std::erase_if(known.windows, [&](const slack::oncall::Window& one) {
+        return stored.page.ended_windows.contains(one.id) && ended_early_.contains(one.id);
+      });
       const auto is_covered = [&](const auto& alert) {
-        return view.covers(alert.second, std::max(message.time, stored.page.start.at),
-                           std::max(message.time + 1s, stored.page.start.at));
+        return known.covers(alert.second, std::max(message.time, stored.page.start.at),
+                            std::max(message.time + 1s, stored.page.start.at));
       };
       if (!stored.firing.empty() && std::ranges::all_of(stored.firing, is_covered)) {
         fail("safety", "no peer pages during a window that it knows", what + ", " + stored.source);
@@ -121,17 +133,18 @@ void PagingChecks::check_holds(const PagingView& view) {
     const slack::incident::Page& page = stored.page;
     const bool released = page.start.by == slack::incident::kPagerActor;
     if (released && released_pages_.insert(page.id).second) coverage_.reach(Mark::kPageReleased);
-    if (page.hold && held_pages_.insert(page.id).second) {
+    if (page.hold && !held_by_.contains(page.id)) {
       coverage_.reach(page.steps.empty() ? Mark::kPageHeldAtOnce : Mark::kPageHeldMidway);
     }
+    if (page.hold) held_by_[page.id].insert(stored.held_by.begin(), stored.held_by.end());
     for (const std::string& alert : stored.alerts) {
       AlertPages& pages = alerts_[alert];
       if (!released) pages.first.insert(page.id);
-      if (!page.hold) continue;
-      std::set<std::string>& held = pages.held[page.hold->window];
-      held.insert(page.id);
-      const std::size_t times = ended_early_.contains(page.hold->window) ? 2 : 1;
-      if (held.size() <= times * std::max<std::size_t>(pages.first.size(), 1)) continue;
+      if (!page.hold || follows_fast_clock(view, stored)) continue;
+      std::set<std::uint32_t>& held = pages.held[page.hold->window];
+      if (held_by_[page.id].size() == 1) held.insert(page.start.generation);
+      if (held_by_[page.id].size() > 1) held.erase(page.start.generation);
+      if (held.size() <= std::max<std::size_t>(pages.first.size(), 1)) continue;
       fail("safety", "a window holds an alert once",
            page.hold->window + " has held " + stored.source + " on " + std::to_string(held.size()) +
                " pages");

@@ -6,11 +6,13 @@
 // 2. No peer sends a message after it has stored an acknowledgement of its page.
 // 3. Without faults, no message is accepted twice.
 // 4. No peer sends a message while the windows that it has stored cover all alerts of the page. The
-//    time is that of the message, or the page's start if a faster clock has dated that later.
+//    time is that of the message, or the page's start if a faster clock has dated that later. A
+//    window does not count if it was ended early and the page says so.
 // 5. A held page gives up each alert that no window covers any more. A peer that lacks the window
 //    waits for its planned end.
-// 6. A window holds an alert once. If it was ended early, a peer that does not know that may hold
-//    the alert once more.
+// 6. A window holds an alert once, for each page that peers started for it independently. A page
+//    that two peers held for different windows counts for neither. Nor does a page count that
+//    follows one with a later start, because a fast clock may have released the alert too soon.
 #pragma once
 
 #include <map>
@@ -78,8 +80,8 @@ class PagingChecks {
  private:
   // The pages that one alert has been on.
   struct AlertPages {
-    std::set<std::string> first;                        // Those that no release has started.
-    std::map<std::string, std::set<std::string>> held;  // By window.
+    std::set<std::string> first;                          // Those that no release has started.
+    std::map<std::string, std::set<std::uint32_t>> held;  // Their generations, by window.
   };
 
   [[nodiscard]] bool is_answered(const PagingView& view, const StoredPage& stored) const;
@@ -102,7 +104,7 @@ class PagingChecks {
   // By peer, page and whether it is held: since when it has needed work.
   std::map<NodeIndex, std::map<std::pair<std::string, bool>, Time>> due_since_;
   std::map<std::string, AlertPages> alerts_;
-  std::set<std::string> held_pages_;
+  std::map<std::string, std::set<std::string>> held_by_;  // The windows, by page.
   std::set<std::string> released_pages_;
   Time troubled_at_{};
 };

@@ -62,7 +62,10 @@ void HeartbeatChecks::sample(const PeerSample& sample) {
 void HeartbeatChecks::check_raised(const PeerSample& sample, const std::string& name, bool firing) {
   Silence& silence = silences_.at({sample.peer, name});
   const Time now = scheduler_.now();
-  if (firing) silence.alert_seen_at = now;
+  if (firing) silence.alert_seen_at = fired_at_[name] = now;
+  const bool raised_elsewhere =
+      sample.view.missed.contains(name) && fired_at_[name] > silence.since;
+  if (raised_elsewhere && !silence.alert_seen_at) return;
   Time due = std::max(silence.since, sample.works_since) + kBeatSilenceMax;
   if (silence.alert_seen_at) due = std::max(due, *silence.alert_seen_at + kHeartbeatRechecksEvery);
   if (now <= due + kHeartbeatActsWithin) return;

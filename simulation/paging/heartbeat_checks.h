@@ -1,6 +1,7 @@
 // Checks when heartbeats raise alerts. An alert counts once it is on a page.
 //
 // 1. A peer that works has an alert for each heartbeat of which it has seen no beat for too long.
+//    It may know only that another peer has raised the alert, if that peer really has.
 // 2. Without faults, no peer has an alert for a heartbeat whose beats keep being accepted.
 #pragma once
 
@@ -44,7 +45,8 @@ class HeartbeatChecks {
   Verdict& verdict_;
   std::map<std::string, Streak> streaks_;
   std::map<std::pair<NodeIndex, std::string>, Silence> silences_;
-  std::set<std::string> alerts_;  // All that any peer has had.
+  std::map<std::string, Time> fired_at_;  // When any peer last had an alert.
+  std::set<std::string> alerts_;          // All that any peer has had.
   Time troubled_at_{};
   Duration gap_max_{};  // Between two beats of a streak.
 };

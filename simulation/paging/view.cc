@@ -8,6 +8,7 @@
 #include "simulation/plan/paging.h"
 #include "slack/alerts/events/receive.h"
 #include "slack/alerts/heartbeats/heartbeat.h"
+#include "slack/feature/packed.h"
 #include "slack/feature/timeline_key.h"
 #include "slack/incident/model/history.h"
 #include "slack/incident/model/incident.h"
@@ -58,6 +59,9 @@ std::vector<StoredPage> read_stored_pages(const Plan& plan, crdt::Repository& re
                            [&](const auto&, auto, std::string_view name) {
                              stored.alerts.insert(crdt::unescape_part(name));
                            });
+      for (const crdt::Leaf& leaf : document.at(slack::incident::page_path(page.id, "held"))) {
+        stored.held_by.insert(slack::unpack<slack::incident::PageHold>(leaf.value).window);
+      }
       stored.page = std::move(page);
       pages.push_back(std::move(stored));
     }
@@ -65,8 +69,8 @@ std::vector<StoredPage> read_stored_pages(const Plan& plan, crdt::Repository& re
   return pages;
 }
 
-std::map<std::string, std::string> read_stored_beats(crdt::Repository& repository) {
-  std::map<std::string, std::string> beats;
+void read_stored_beats(crdt::Repository& repository, PagingView& view) {
+  std::map<std::string, std::string>& beats = view.beats;
   const std::string_view prefix = slack::alerts::kHeartbeatConfigPrefix;
   for (const std::string& key : repository.document_keys(prefix, {}, SIZE_MAX)) {
     const std::string name = key.substr(prefix.size());
@@ -75,9 +79,15 @@ std::map<std::string, std::string> read_stored_beats(crdt::Repository& repositor
         repository.copy_of(std::string(slack::alerts::kBeatKeyPrefix) + name).value();
     for (const crdt::Leaf& leaf : declared.leaves())
       beats[name] += std::to_string(leaf.rank.micros);
-    for (const crdt::Leaf& leaf : beat.at("at")) beats[name] += leaf.value;
+    crdt::WallTime last;
+    for (const crdt::Leaf& leaf : beat.at("at")) {
+      beats[name] += leaf.value;
+      last = std::max(last, slack::unpack<crdt::WallTime>(leaf.value));
+    }
+    for (const crdt::Leaf& leaf : beat.at("missed")) {
+      if (slack::unpack<crdt::WallTime>(leaf.value) == last) view.missed.insert(name);
+    }
   }
-  return beats;
 }
 
 std::set<std::string> unended_alerts(crdt::Repository& repository,
@@ -122,8 +132,9 @@ std::optional<PagingView> read_paging_view(const Plan& plan, node::Store& store)
   return try_reading(store, [&](crdt::Repository& repository) {
     const slack::oncall::Maintenance maintenance(
         repository.copy_of(std::string(slack::oncall::kMaintenanceKey)).value());
-    return PagingView{read_stored_pages(plan, repository), maintenance.windows(),
-                      read_stored_beats(repository)};
+    PagingView view{read_stored_pages(plan, repository), maintenance.windows(), {}};
+    read_stored_beats(repository, view);
+    return view;
   });
 }
 

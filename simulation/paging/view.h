@@ -20,6 +20,7 @@ struct StoredPage {
   bool merged = false;  // Another incident has taken over.
   slack::incident::Page page{};
   std::map<std::string, std::string> firing{};  // The zone of each alert that is not over.
+  std::set<std::string> held_by{};              // Several windows if peers held it concurrently.
   std::set<std::string> alerts{};               // Including those that are over.
 };
 
@@ -28,6 +29,7 @@ struct PagingView {
   std::vector<slack::oncall::Window> windows;
   // By declared heartbeat: a value that changes with its declaration and with each beat.
   std::map<std::string, std::string> beats;
+  std::set<std::string> missed{};  // Heartbeats whose latest beat some peer has marked as missed.
 
   // Returns nullptr if there is none.
   [[nodiscard]] const slack::oncall::Window* window(const std::string& id) const;

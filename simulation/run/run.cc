@@ -396,8 +396,10 @@ class Runner {
   }
 
   void check_bytes(NodeIndex node) {
+    const auto beats = std::ranges::count(plan_.paging, PagingAction::kBeat, &PagingStep::action);
     const auto changes = plan_.commands.size() + plan_.personas.size() + plan_.incidents.size() +
-                         plan_.alerts.size();
+                         plan_.alerts.size() + plan_.paging.size() -
+                         static_cast<std::size_t>(beats);
     if (cluster_.disk(node).bytes() <= kBytesFixed + kBytesPerChange * changes) return;
     fail("bounds", "stores grow with what they hold",
          std::to_string(cluster_.disk(node).bytes()) + " bytes on " + letter_of(node));
