@@ -19,6 +19,7 @@ constexpr std::chrono::seconds kOtherPeersWait{10};
 // After a long stop, older steps are not made up for.
 constexpr std::chrono::hours kCatchUpMax{1};
 constexpr std::chrono::hours kPagerDutyResolvedWithin{30 * 24};
+constexpr std::chrono::seconds kClockLeadMax{5};  // Of this peer, over the one that began a step.
 constexpr std::chrono::seconds kOwnerPollsEvery{10};
 constexpr std::chrono::seconds kOthersPollEvery{60};
 constexpr int kPagedIncidentsPerPass = 16;
@@ -157,8 +158,10 @@ void Escalator::advance(const Turn& turn) {
 
 void Escalator::queue_messages(const Turn& turn) {
   const Page& page = turn.page;
-  // A step that was dated in the future must not hold back its delayed messages.
-  crdt::WallTime now = context_.cluster_time();
+  // Delays run by the monotonic clock from when this peer saw the step. A step that was dated in
+  // the future then holds back no message, and a standby with a fast clock does not take over one
+  // that is not yet due on the owner. The wall clock counts if the step arrived late.
+  crdt::WallTime now = context_.cluster_time() - kClockLeadMax;
   const auto elapsed = context_.now().steady - turn.seen.at;
   for (const PageStep& step : page.steps) {
     now = std::max(now, step.at + std::chrono::floor<crdt::WallClock::duration>(elapsed));
