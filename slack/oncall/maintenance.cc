@@ -66,7 +66,7 @@ LabelPatterns read_window_patterns(const ValueReader& match) {
       match.fail(label, "expected the plain name of a label");
     }
     for (const std::string& pattern : patterns) {
-      if (pattern.empty() || std::ranges::any_of(pattern, is_control)) {
+      if (pattern.empty() || std::ranges::any_of(pattern, [](char c) { return is_control(c); })) {
         match.fail(label, "expected one line of text, in which * stands for any text");
       } else if (looks_like_regex(pattern)) {
         match.fail(label,

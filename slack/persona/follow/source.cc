@@ -22,7 +22,8 @@ void read_follow_url(const ValueReader& value, FollowSource& source) {
   source.bucket = rest.substr(0, rest.find('/'));
   source.key = rest.substr(std::min(source.bucket.size() + 1, rest.size()));
   if (source.key.empty() || source.key.ends_with('/')) source.key += "users.json";
-  if (source.bucket.size() < 3 || !is_name(source.bucket) || std::ranges::any_of(url, is_control))
+  if (source.bucket.size() < 3 || !is_name(source.bucket) ||
+      std::ranges::any_of(url, [](char c) { return is_control(c); }))
     value.fail("expected a URL such as s3://bucket/users.json");
 }
 
