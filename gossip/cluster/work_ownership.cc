@@ -33,6 +33,8 @@ bool WorkOwnership::owns(std::string_view key, const Requirement& required) cons
 
 OwnerRank WorkOwnership::owner_rank(std::string_view key, const Requirement& required) const {
   const std::vector<MemberId> members = candidates(required);
+  // The others do not count a peer that has stepped aside, so any place among them would be taken.
+  if (!willing_) return {members.size(), members.size(), false};
   return {members_before(key, members, member_of(self_.key)), members.size(), working()};
 }
 

@@ -27,6 +27,9 @@ muster_simulation(simulation.early_end_seed 1 1 --seed 46120002 --pages 4 --minu
 # A standby's clock is two seconds ahead of the owner's when a delayed message falls due.
 muster_simulation(simulation.fast_standby_seed 1 1 --seed 46130031 --pages 4 --minutes 3
                   --faults=all)
+# A peer that has stepped aside hears late that the owner is sending.
+muster_simulation(simulation.stepped_aside_seed 1 1 --seed 46200004 --pages 4 --minutes 3
+                  --faults=all)
 # The same workload must find the injected bugs of its features. The program compiles those folders
 # again with the bugs, so the linker does not take them from the library.
 muster_sources(planted_sources ../slack/alerts ../slack/paging ../slack/work planted)
