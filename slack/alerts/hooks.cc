@@ -56,7 +56,7 @@ bool shadows(const Rule& earlier, const Rule& later) {
 void check_conditions(const Rule& rule, const std::string& path, std::vector<RuleProblem>& out) {
   for (const auto& [label, patterns] : rule.match) {
     const std::string where = std::string(path).append(".match.").append(label).append(": ");
-    if (label.empty() || label.find_first_of("=~!*|") != std::string::npos) {
+    if (!is_plain_label_name(label)) {
       out.push_back({where + "expected the plain name of a label", rule.is_private});
     }
     for (const std::string& pattern : patterns) {

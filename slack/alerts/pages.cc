@@ -15,16 +15,13 @@ std::set<std::string> policies_for(const Rule& rule, const Severity* severity) {
 
 void page_for_alert(Draft& draft, const PageRequest& request, std::size_t policy_steps,
                     const oncall::Maintenance& maintenance) {
-  const auto is_covered = [&](const Labels& labels, const std::set<std::string>& ended) {
-    return maintenance.covering(labels, draft.situation().now.cluster_time, ended) != nullptr;
-  };
+  const crdt::WallTime now = draft.situation().now.cluster_time;
+  // The escalator may not have stored the hold yet.
   const auto is_held = [&](const Page& page) {
-    return page.held() || (page.waiting() && page.has_alerts &&
-                           std::ranges::all_of(page.firing_alerts, [&](const auto& alert) {
-                             return is_covered(alert.second, page.ended_windows);
-                           }));
+    return page.waiting() && (page.hold || maintenance.covering_all(page.firing_alerts, now,
+                                                                    page.ended_windows) != nullptr);
   };
-  const bool held = is_covered(request.labels, {});
+  const bool held = maintenance.covering(request.labels, now) != nullptr;
   const std::string name = request.unlisted ? std::string(kUnlistedFirings) : request.firing.text();
   std::vector<Page> pages = read_pages(draft.document());
   std::erase_if(pages, [&](const Page& page) {
@@ -42,7 +39,7 @@ void page_for_alert(Draft& draft, const PageRequest& request, std::size_t policy
   });
   if (joined == pages.end() && request.unlisted && std::ranges::any_of(pages, is_later)) return;
   // A page that a person or a playbook started does not stop with the alert.
-  if (joined != pages.end() && !joined->has_alerts) return;
+  if (joined != pages.end() && !joined->has_alerts()) return;
   const std::string page =
       joined == pages.end() ? start_page(draft, request.policy, request.text) : joined->id;
   const std::string path = page_path(page, "alert", name);
@@ -55,15 +52,16 @@ void page_for_alert(Draft& draft, const PageRequest& request, std::size_t policy
 
 void join_playbook_pages(crdt::Edit& edit, const FiringId& id, const Labels& labels) {
   for (const Page& page : read_pages(edit.document())) {
-    if (page.has_alerts || !page.steps.empty() || !is_alert_source(page.start.by)) continue;
+    if (page.has_alerts() || !page.steps.empty() || !is_alert_source(page.start.by)) continue;
     edit.write(page_path(page.id, "alert", id.text()), encode_labels(labels));
   }
 }
 
-void end_firing_in_pages(crdt::Edit& edit, std::string_view firing) {
+void end_firings_in_pages(crdt::Edit& edit, const std::set<std::string>& firings) {
   for (const Page& page : read_pages(edit.document())) {
-    if (page.firing_alerts.contains(std::string(firing)))
-      edit.write(page_path(page.id, "over", firing), "");
+    for (const auto& [name, labels] : page.firing_alerts) {
+      if (firings.contains(name)) edit.write(page_path(page.id, "over", name), "");
+    }
   }
 }
 

@@ -42,6 +42,7 @@ void join_playbook_pages(crdt::Edit& edit, const FiringId& id, const Labels& lab
 // Stands for all unlisted alerts of a page, in place of a firing's text.
 inline constexpr std::string_view kUnlistedFirings = "unlisted";
 
-void end_firing_in_pages(crdt::Edit& edit, std::string_view firing);
+// Marks the firings as over in every page in which they still fire.
+void end_firings_in_pages(crdt::Edit& edit, const std::set<std::string>& firings);
 
 }  // namespace slack::alerts

@@ -106,9 +106,6 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
   const auto ended = static_cast<std::size_t>(std::ranges::count_if(
       episode.firings, [](const auto& firing) { return firing.second.end.has_value(); }));
   const std::size_t room = listed_max + std::min(ended, kEndedFiringsMax);
-  const bool all_held = std::ranges::all_of(reports, [&](const Report& report) {
-    return maintenance().covering(report.labels, recording_.context.cluster_time()) != nullptr;
-  });
   for (const Report& report : reports) {
     if (episode.firings.contains(report.id)) {
       page_added_policies(episode, report);
@@ -134,7 +131,7 @@ std::vector<FiringId> Recorder::list(Episode& episode, const std::vector<Report>
     episode.firings.emplace(report.id, Firing{now_, {}, report.demand});
     listed.push_back(report.id);
     count("alerts_fired");
-    if (all_held && (raises || opened_ == episode.incident)) {
+    if ((raises || opened_ == episode.incident) && in_maintenance(reports)) {
       update(episode.incident.incident_key(),
              [&](crdt::Edit& edit) { join_playbook_pages(edit, report.id, report.labels); });
     }
@@ -152,7 +149,14 @@ const oncall::Maintenance& Recorder::maintenance() {
   return maintenance_ ? *maintenance_ : maintenance_.emplace(recording_.context);
 }
 
-// A repeat of an event can be about more, such as a second host. Windows must then cover both.
+bool Recorder::in_maintenance(const std::vector<Report>& reports) {
+  return std::ranges::all_of(reports, [&](const Report& report) {
+    return maintenance().covering(report.labels, recording_.context.cluster_time()) != nullptr;
+  });
+}
+
+// A repeated event, or a group in a storm's summary, can come to be about more, such as a second
+// host. Windows must then cover both.
 void Recorder::narrow_labels(const Episode& episode, const std::vector<Report>& reports) {
   if (episode.closed_at || !episode.declared) return;
   update(episode.incident.incident_key(), [&](crdt::Edit& edit) {
@@ -227,31 +231,26 @@ bool Recorder::end(const Ending& ending) {
       count("alerts_resolved");
       if (!episode.declared) continue;
       update(episode.incident.incident_key(),
-             [&id = id](crdt::Edit& edit) { end_firing_in_pages(edit, id.text()); });
+             [&id = id](crdt::Edit& edit) { end_firings_in_pages(edit, {id.text()}); });
     }
   }
   return listed;
 }
 
 void Recorder::end_in_pages(const Episode& episode) {
-  const auto has_ended = [&](const std::string& name) {
-    const auto firing = episode.firings.find(FiringId::from_text(name).value_or(FiringId{}));
-    return firing != episode.firings.end() && firing->second.end;
-  };
   if (episode.closed_at || !episode.declared) return;
-  update(episode.incident.incident_key(), [&](crdt::Edit& edit) {
-    for (const Page& page : read_pages(edit.document())) {
-      for (const auto& [name, labels] : page.firing_alerts) {
-        if (has_ended(name)) edit.write(page_path(page.id, "over", name), "");
-      }
-    }
-  });
+  std::set<std::string> ended;
+  for (const auto& [id, firing] : episode.firings) {
+    if (firing.end) ended.insert(id.text());
+  }
+  update(episode.incident.incident_key(),
+         [&](crdt::Edit& edit) { end_firings_in_pages(edit, ended); });
 }
 
 void Recorder::end_unlisted(Episode& episode) {
   note_once(episode, "all", EventType::kAlertResolved, "All alerts of the group");
   update(episode.incident.incident_key(),
-         [](crdt::Edit& edit) { end_firing_in_pages(edit, kUnlistedFirings); });
+         [](crdt::Edit& edit) { end_firings_in_pages(edit, {std::string(kUnlistedFirings)}); });
 }
 
 void Recorder::acknowledge(const FiringId& id) {
@@ -260,7 +259,7 @@ void Recorder::acknowledge(const FiringId& id) {
   write(episode->incident, recording_.context.unique_id(), [&](Draft& draft) {
     for (const Page& page : read_pages(draft.document())) {
       const bool is_own =
-          page.has_alerts && std::ranges::all_of(page.firing_alerts, [&](const auto& alert) {
+          page.has_alerts() && std::ranges::all_of(page.firing_alerts, [&](const auto& alert) {
             return FiringId::from_text(alert.first).value_or(FiringId{}).fingerprint ==
                    id.fingerprint;
           });

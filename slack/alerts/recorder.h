@@ -97,6 +97,8 @@ class Recorder {
              const std::function<void(Draft&)>& change);
   void page(const Episode& episode, const PageRequest& request);
   [[nodiscard]] const oncall::Maintenance& maintenance();
+  // Whether maintenance windows cover all of the reports.
+  [[nodiscard]] bool in_maintenance(const std::vector<Report>& reports);
   void narrow_labels(const Episode& episode, const std::vector<Report>& reports);
   void page_added_policies(Episode& episode, const Report& report);
   void update(const std::string& key, const std::function<void(crdt::Edit&)>& change);

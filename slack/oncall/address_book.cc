@@ -55,7 +55,7 @@ std::vector<AddressBook::Entry> AddressBook::listed_with(std::string_view addres
   update_listed();
   std::vector<Entry> found;
   for (auto [at, end] = listed_.entries.equal_range(comparable_address(address)); at != end; ++at) {
-    if (to_lower(at->second.contact.address) == to_lower(address)) found.push_back(at->second);
+    if (equal_ignoring_case(at->second.contact.address, address)) found.push_back(at->second);
   }
   return found;
 }

@@ -63,19 +63,44 @@ Contact read_contact(const ValueReader& item) {
   return contact;
 }
 
+// In the order of Channel's enumerators.
+constexpr std::array<ChannelTraits, kChannels.size() + 1> kChannelTraits{{
+    // Slack's outages are rarely brief.
+    {.name = "slack", .failure_grace = std::chrono::seconds(5)},
+    {.name = "ntfy", .provider = &PagingSettings::ntfy, .config_key = "ntfy"},
+    {.name = "pushover", .provider = &PagingSettings::pushover, .config_key = "pushover"},
+    {.name = "email", .provider = &PagingSettings::email, .config_key = "email"},
+    {.name = "sms", .provider = &PagingSettings::twilio, .config_key = "twilio"},
+    {.name = "voice", .provider = &PagingSettings::twilio, .config_key = "twilio"},
+    {.name = "webhook", .provider = &PagingSettings::webhook, .config_key = "webhook"},
+    {.name = "pagerduty",
+     .provider = &PagingSettings::pagerduty,
+     .config_key = "pagerduty",
+     .opens_alert = true,
+     .withdrawn_within = std::chrono::days(30),
+     .withdrawal_attempts = 10,
+     .failure_advice = "Check paging.pagerduty and the service's routing key"},
+}};
+
 }  // namespace
 
-std::string name_of(Channel channel) {
-  constexpr std::array kNames{"slack", "ntfy",  "pushover", "email",
-                              "sms",   "voice", "webhook",  "pagerduty"};
-  return kNames.at(static_cast<std::size_t>(channel));
+const ChannelTraits& traits_of(Channel channel) {
+  return kChannelTraits.at(static_cast<std::size_t>(channel));
 }
 
+const ChannelTraits& traits_of(std::string_view channel_name) {
+  static constexpr ChannelTraits kUnknown{};
+  for (const ChannelTraits& traits : kChannelTraits) {
+    if (traits.name == channel_name) return traits;
+  }
+  return kUnknown;
+}
+
+std::string name_of(Channel channel) { return std::string(traits_of(channel).name); }
+
 const PagingSettings::Provider* provider_of(const PagingSettings& settings, Channel channel) {
-  const std::array<const PagingSettings::Provider*, kChannels.size() + 1> providers{
-      nullptr,          &settings.ntfy,   &settings.pushover, &settings.email,
-      &settings.twilio, &settings.twilio, &settings.webhook,  &settings.pagerduty};
-  return providers.at(static_cast<std::size_t>(channel));
+  const auto provider = traits_of(channel).provider;
+  return provider == nullptr ? nullptr : &(settings.*provider);
 }
 
 std::string outbox_key(Channel channel) { return std::string(kOutboxKeyPrefix) + name_of(channel); }

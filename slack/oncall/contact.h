@@ -26,6 +26,29 @@ inline constexpr std::array kChannels{Channel::kSlack,  Channel::kNtfy, Channel:
                                       Channel::kEmail,  Channel::kSms,  Channel::kVoice,
                                       Channel::kWebhook};
 
+// The ways in which the channels differ, apart from the calls to their providers.
+struct ChannelTraits {
+  std::string_view name;
+  // The provider's settings, and their key below "paging" in the configuration. Slack has none.
+  PagingSettings::Provider PagingSettings::*provider = nullptr;
+  std::string_view config_key{};
+  // A message opens an alert at the provider, which stays open until Muster resolves it. Each page
+  // therefore gets a message of its own.
+  bool opens_alert = false;
+  // Limits for withdrawing a message when its page ends. The time counts from the sending.
+  std::chrono::hours withdrawn_within{1};
+  int withdrawal_attempts = 1;
+  // How long a step still waits for a route that fails. Every peer has tried it by then.
+  std::chrono::seconds failure_grace{30};
+  // What `muster doctor` advises after a failure.
+  std::string_view failure_advice =
+      "Check the contact, the provider and its settings, then send a test page";
+};
+
+[[nodiscard]] const ChannelTraits& traits_of(Channel channel);
+// Returns the default traits for a channel that only a later release knows.
+[[nodiscard]] const ChannelTraits& traits_of(std::string_view channel_name);
+
 // The channel's key in a contact, such as "sms".
 [[nodiscard]] std::string name_of(Channel channel);
 // Returns nullptr for Slack.

@@ -62,7 +62,7 @@ LabelPatterns read_window_patterns(const ValueReader& match) {
     match.fail(R"(expected labels such as {"env": "staging"}, or {} for all alerts)");
   LabelPatterns all = read_label_patterns(match);
   for (const auto& [label, patterns] : all) {
-    if (label.empty() || label.find_first_of("=~!*|") != std::string::npos) {
+    if (!is_plain_label_name(label)) {
       match.fail(label, "expected the plain name of a label");
     }
     for (const std::string& pattern : patterns) {
@@ -132,6 +132,18 @@ const Window* Maintenance::covering(const Labels& labels, crdt::WallTime time,
   return found;
 }
 
+const Window* Maintenance::covering_all(const std::map<std::string, Labels>& alerts,
+                                        crdt::WallTime time,
+                                        const std::set<std::string>& ended) const {
+  const Window* first = nullptr;
+  for (const auto& [name, labels] : alerts) {
+    const Window* window = covering(labels, time, ended);
+    if (window == nullptr) return nullptr;
+    if (first == nullptr || window->end < first->end) first = window;
+  }
+  return first;
+}
+
 std::optional<crdt::WallTime> Maintenance::next_change(crdt::WallTime after) const {
   std::optional<crdt::WallTime> next;
   for (const Window& window : windows_) {
@@ -147,7 +159,6 @@ crdt::Result<void> add_window(FeatureContext& context, const Window& window) {
   bool full = false;
   const bool stored = context.update(std::string(kMaintenanceKey), now, [&](crdt::Edit& edit) {
     std::vector<Window> others = stored_windows(edit.document());
-    if (std::ranges::count(others, window.id, &Window::id) > 0) return;
     std::ranges::sort(others, std::greater(), &Window::end);
     full = others.size() >= kWindowsMax && others[kWindowsMax - 1].end > now;
     if (full) return;

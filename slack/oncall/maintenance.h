@@ -4,6 +4,7 @@
 #pragma once
 
 #include <chrono>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -50,6 +51,11 @@ class Maintenance {
   [[nodiscard]] const Window* find(std::string_view id) const;
   [[nodiscard]] const Window* covering(const Labels& labels, crdt::WallTime time,
                                        const std::set<std::string>& ended = {}) const;
+  // Returns the first to end of the windows that cover the alerts, whose labels are the values of
+  // `alerts`. Returns nullptr if an alert is not covered, or if there are no alerts.
+  [[nodiscard]] const Window* covering_all(const std::map<std::string, Labels>& alerts,
+                                           crdt::WallTime time,
+                                           const std::set<std::string>& ended) const;
   // Returns the next start or end of any window.
   [[nodiscard]] std::optional<crdt::WallTime> next_change(crdt::WallTime after) const;
 
@@ -57,7 +63,7 @@ class Maintenance {
   std::vector<Window> windows_;
 };
 
-// Repeating an id changes nothing. The error is for the user.
+// REQUIRES that no window has this id. The error is for the user.
 [[nodiscard]] crdt::Result<void> add_window(FeatureContext& context, const Window& window);
 // Ends the window now. Returns false if that could not be stored.
 [[nodiscard]] bool end_window(FeatureContext& context, Window window);

@@ -132,10 +132,10 @@ class RosterReview {
     const std::string name = name_of(channel);
     const PagingSettings::Provider* provider = provider_of(peer_.settings.paging, channel);
     if (provider != nullptr && provider->url.empty() && used_.contains(channel)) {
-      const bool twilio = provider == &peer_.settings.paging.twilio;
       add({"missing-provider",
            "People have " + name + " contacts, but this peer cannot send to them",
-           "Add paging." + (twilio ? "twilio" : name) + " to the configuration of every peer"});
+           "Add paging." + std::string(traits_of(channel).config_key) +
+               " to the configuration of every peer"});
     }
     const auto ledger = peer_.document(outbox_key(channel));
     const auto status = ledger ? work::read_destination_status(*ledger) : work::DestinationStatus();
@@ -143,9 +143,7 @@ class RosterReview {
     add({"failing-provider",
          "The last attempt to page by " + name + ", at " + timestamp_text(status.failed_at) +
              ", failed: " + escape_control(status.error),
-         channel == Channel::kPagerDuty
-             ? "Check paging.pagerduty and the service's routing key"
-             : "Check the contact, the provider and its settings, then send a test page"});
+         std::string(traits_of(channel).failure_advice)});
   }
 
   void review_links() {

@@ -27,11 +27,14 @@ void drop_namesakes(Labels& kept, const Labels& all) {
 
 std::string_view label_value(const Labels& labels, std::string_view name) {
   if (const auto exact = labels.find(name); exact != labels.end()) return exact->second;
-  const auto same = [](char a, char b) { return to_lower(a) == to_lower(b); };
   for (const auto& [key, value] : labels) {
-    if (std::ranges::equal(key, name, same)) return value;
+    if (equal_ignoring_case(key, name)) return value;
   }
   return {};
+}
+
+bool is_plain_label_name(std::string_view name) {
+  return !name.empty() && name.find_first_of("=~!*|") == std::string_view::npos;
 }
 
 bool matches_pattern(std::string_view pattern, std::string_view value) {

@@ -15,6 +15,9 @@ using LabelPatterns = std::map<std::string, std::vector<std::string>>;
 // Returns "" if there is no such entry. The name's case does not matter.
 [[nodiscard]] std::string_view label_value(const Labels& labels, std::string_view name);
 
+// Whether `name` is not empty and has none of the operators of a matcher, such as "=~".
+[[nodiscard]] bool is_plain_label_name(std::string_view name);
+
 // Whether `value` matches `pattern`, in which "*" stands for any text.
 [[nodiscard]] bool matches_pattern(std::string_view pattern, std::string_view value);
 [[nodiscard]] bool matches_labels(const LabelPatterns& patterns, const Labels& labels);

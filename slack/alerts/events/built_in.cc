@@ -91,13 +91,13 @@ constexpr std::string_view kCloudWatchMapping = R"json({
 
 }  // namespace
 
-const std::map<std::string_view, std::string_view>& built_in_mappings() {
-  static const std::map<std::string_view, std::string_view> kMappings{
-      {"cloudwatch", kCloudWatchMapping},
-      {"generic", kGenericMapping},
-      {"sentry", kSentryMapping},
-      {"uptime-kuma", kUptimeKumaMapping},
-      {"zabbix", kZabbixMapping}};
+const std::map<std::string_view, Mapping>& built_in_mappings() {
+  static const std::map<std::string_view, Mapping> kMappings{
+      {"cloudwatch", parse_mapping(kCloudWatchMapping).value()},
+      {"generic", parse_mapping(kGenericMapping).value()},
+      {"sentry", parse_mapping(kSentryMapping).value()},
+      {"uptime-kuma", parse_mapping(kUptimeKumaMapping).value()},
+      {"zabbix", parse_mapping(kZabbixMapping).value()}};
   return kMappings;
 }
 

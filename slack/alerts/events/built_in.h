@@ -4,9 +4,11 @@
 #include <map>
 #include <string_view>
 
+#include "slack/alerts/events/mapping.h"
+
 namespace slack::alerts {
 
-// JSON text by the source's name.
-[[nodiscard]] const std::map<std::string_view, std::string_view>& built_in_mappings();
+// By the source's name.
+[[nodiscard]] const std::map<std::string_view, Mapping>& built_in_mappings();
 
 }  // namespace slack::alerts

@@ -122,9 +122,8 @@ class BodyReader {
     }
     const nlohmann::json* exact = member(value, name);
     if (exact != nullptr || !value.is_object()) return exact;
-    const auto same = [](char a, char b) { return to_lower(a) == to_lower(b); };
     for (auto item = value.begin(); item != value.end(); ++item) {
-      if (std::ranges::equal(trim(item.key()), name, same)) return &*item;
+      if (equal_ignoring_case(trim(item.key()), name)) return &*item;
     }
     return nullptr;
   }

@@ -10,6 +10,7 @@
 #include "slack/alerts/front/dry_run.h"
 #include "slack/alerts/hooks.h"
 #include "slack/feature/shared_config.h"
+#include "slack/incident/vocabulary/alert_source.h"
 #include "slack/json/json_reader.h"
 #include "slack/text/comma_list.h"
 #include "slack/text/typed_text.h"
@@ -57,10 +58,9 @@ class DeliveryRequest {
     if (!rules) return refuse(tried.is_null() ? 503 : 400, rules.error().message);
     const Settings settings = setup_.settings();
     const std::string_view token = dry_run_ ? request_.query.at("token") : "";
-    const Intake intake{
-        {context_, settings, is_group() ? '@' + source_ : event_actor(source_), dry_run_},
-        *rules,
-        token.empty() ? request_.caller.name : std::string(token)};
+    const Intake intake{{context_, settings, actor(), dry_run_},
+                        *rules,
+                        token.empty() ? request_.caller.name : std::string(token)};
     const auto receipt = is_group() ? receive(intake, payload_) : receive_event(intake, event_);
     if (!receipt) return refuse(503, receipt.error().message);
     return accept(intake, *receipt);
@@ -78,6 +78,11 @@ class DeliveryRequest {
 
   // Whether the body is a group of alerts, and not an event.
   [[nodiscard]] bool is_group() const { return source_ == "alertmanager" || source_ == "grafana"; }
+
+  [[nodiscard]] std::string actor() const {
+    if (!is_group()) return event_actor(source_);
+    return std::string(source_ == "grafana" ? kGrafanaActor : kAlertmanagerActor);
+  }
 
   crdt::Result<void> read_body() {
     if (is_group()) {
@@ -121,9 +126,9 @@ class DeliveryRequest {
     }
     if (config_value(*document) != "null") return parse_mapping(config_value(*document));
     const auto built_in = built_in_mappings().find(source_);
-    if (built_in != built_in_mappings().end()) return parse_mapping(built_in->second);
+    if (built_in != built_in_mappings().end()) return built_in->second;
     std::set<std::string> known{"alertmanager", "grafana", "opsgenie", "pagerduty"};
-    for (const auto& [name, json] : built_in_mappings()) known.emplace(name);
+    for (const auto& [name, mapping] : built_in_mappings()) known.emplace(name);
     refusal_status_ = dry_run_ ? 400 : 404;
     return crdt::Error("there is no source " + quote_typed(source_) + "; use " + comma_list(known) +
                        ", or declare one under \"sources\" with `muster apply`");

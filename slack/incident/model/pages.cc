@@ -49,9 +49,8 @@ class PageReader {
     for (auto& [number, step] : steps_) {
       if (number == page_.steps.size()) page_.steps.push_back(std::move(step));
     }
-    page_.has_alerts = !page_.firing_alerts.empty();
     for (const std::string& name : ended_) page_.alerts_over += page_.firing_alerts.erase(name);
-    page_.stopped |= page_.has_alerts && page_.firing_alerts.empty();
+    page_.stopped |= page_.has_alerts() && page_.firing_alerts.empty();
     return std::move(page_);
   }
 

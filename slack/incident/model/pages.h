@@ -98,11 +98,12 @@ struct Page {
   std::map<std::string, Labels> firing_alerts{};  // Those that are not over, by firing.
   std::size_t alerts_over = 0;
   std::optional<PageHold> hold{};
-  bool has_alerts = false;
   bool exhausted = false;
   bool stopped = false;  // The incident was closed, or all of the page's alerts have ended.
   std::set<std::string> ended_windows{};  // They do not hold it, even if this peer has no end yet.
 
+  // Whether any alert has joined it, including those that are over.
+  [[nodiscard]] bool has_alerts() const { return alerts_over > 0 || !firing_alerts.empty(); }
   // Whether it has neither been acknowledged nor stopped.
   [[nodiscard]] bool waiting() const { return acknowledgements.empty() && !stopped; }
   // Whether further steps follow.

@@ -57,7 +57,7 @@ void read_severities(const ValueReader& list, std::vector<Severity>& severities)
     if (item["description"].present()) severity.description = item["description"].text(0, 50);
     if (item["page"].present()) severity.page = oncall::read_name(item["page"]);
     for (const Severity& other : severities) {
-      if (other.name == severity.name || to_lower(other.label) == to_lower(severity.label)) {
+      if (other.name == severity.name || equal_ignoring_case(other.label, severity.label)) {
         item.fail("another severity has the same name or label");
       }
     }

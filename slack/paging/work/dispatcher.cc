@@ -14,11 +14,6 @@ namespace slack::paging {
 namespace {
 
 constexpr std::size_t kBundledPagesMax = 20;  // Their token must fit into a Slack button.
-// How long a step still waits for a route that fails. Every peer has tried it by then.
-constexpr std::chrono::seconds kFailureGrace{30};
-constexpr std::chrono::seconds kSlackFailureGrace{5};  // Slack's outages are rarely brief.
-
-constexpr int kPagerDutyResolveAttempts = 10;
 
 class Withdrawal final : public work::Message {
  public:
@@ -93,14 +88,14 @@ void Dispatcher::queue_withdrawal(const Page& page, const Recipient& recipient,
   auto call =
       withdrawal_call(context_.settings().paging, recipient.contact, page.id, sent.external_id);
   if (!call || sent.bundled) return;
-  // PagerDuty's event can be days old, and an outbox drops messages of that age.
-  const bool resolves = recipient.contact.channel == Channel::kPagerDuty;
+  const ChannelTraits& traits = traits_of(recipient.contact.channel);
+  // An open alert can be days old, and an outbox drops messages of that age.
   const crdt::WallTime hour = std::chrono::floor<std::chrono::hours>(context_.cluster_time());
-  outboxes_.add(recipient.contact.channel, recipient.route(),
-                resolves ? std::max(sent.at, hour) : sent.at,
-                crdt::request_id_of({"withdrawal", page.id, sent.external_id}),
-                std::make_unique<Withdrawal>(context_, *std::move(call),
-                                             resolves ? kPagerDutyResolveAttempts : 1));
+  outboxes_.add(
+      recipient.contact.channel, recipient.route(),
+      traits.opens_alert ? std::max(sent.at, hour) : sent.at,
+      crdt::request_id_of({"withdrawal", page.id, sent.external_id}),
+      std::make_unique<Withdrawal>(context_, *std::move(call), traits.withdrawal_attempts));
 }
 
 bool Dispatcher::add_to(Bundle& bundle, const FoundPage& found, const Recipient& recipient) {
@@ -147,8 +142,7 @@ work::Attempt Dispatcher::send(const QueuedPage& queued, work::Message::OnAnswer
     record_failure(bundle, recipient, "the limit for 15 minutes has been reached", false);
     return {.kind = Kind::kPostpone, .until = now + *wait};
   }
-  // PagerDuty gets an event for each page, which that page's end resolves.
-  const bool bundles = recipient.contact.channel != Channel::kPagerDuty;
+  const bool bundles = !traits_of(recipient.contact.channel).opens_alert;
   if (bundles && !pace_.admits(route, now)) return {Kind::kWait};
   for (const PageRef& other : queued_.at(route)) {
     if (!bundles || bundle.pages.size() == kBundledPagesMax) break;
@@ -192,8 +186,8 @@ void Dispatcher::record(const Bundle& bundle, const Recipient& recipient,
 
 void Dispatcher::record_failure(const Bundle& bundle, const Recipient& recipient,
                                 const std::string& error, bool final) {
-  auto grace = recipient.contact.channel == Channel::kSlack ? kSlackFailureGrace : kFailureGrace;
-  if (final) grace = {};
+  const auto grace =
+      final ? std::chrono::seconds(0) : traits_of(recipient.contact.channel).failure_grace;
   for (const auto& [ref, steps] : bundle.steps) {
     store_.record_failure(ref, recipient.route(),
                           {.steps = steps, .at = context_.cluster_time() + grace, .final = final},

@@ -18,7 +18,6 @@ constexpr std::chrono::minutes kPageRecheckEvery{1};
 constexpr std::chrono::seconds kOtherPeersWait{10};
 // After a long stop, older steps are not made up for.
 constexpr std::chrono::hours kCatchUpMax{1};
-constexpr std::chrono::hours kPagerDutyResolvedWithin{30 * 24};
 constexpr std::chrono::seconds kClockLeadMax{5};  // Of this peer, over the one that began a step.
 constexpr std::chrono::seconds kOwnerPollsEvery{10};
 constexpr std::chrono::seconds kOthersPollEvery{60};
@@ -68,7 +67,7 @@ void Escalator::examine(const ChannelId& id) {
   const bool open = incident.open();
   const std::vector<Page> pages = read_pages(**document);
   Roster roster(context_);
-  const Maintenance maintenance(context_);
+  std::optional<Maintenance> maintenance;  // Only pages with alerts need it.
   Sightings before = std::exchange(queue_.at(id), {});
   for (auto page = pages.begin(); page != pages.end(); ++page) {
     const auto earlier = before.find(page->id);
@@ -81,7 +80,10 @@ void Escalator::examine(const ChannelId& id) {
       change_at(turn, now, page_path(page->id, "stopped"), kPagerActor,
                 [&](Draft& draft) { draft.edit().write(page_path(page->id, "stopped"), ""); });
     } else if (page->waiting()) {
-      if (page->has_alerts && apply_maintenance(turn, maintenance)) continue;
+      if (page->has_alerts()) {
+        if (!maintenance) maintenance.emplace(context_);
+        if (apply_maintenance(turn, *maintenance)) continue;
+      }
       queue_messages(turn);
       if (page->escalating()) advance(turn);
     } else {
@@ -225,8 +227,7 @@ void Escalator::poll_pushover(const Turn& turn, const Recipient& recipient) {
 
 void Escalator::withdraw_pushes(const Turn& turn) {
   const auto recent = [&](const auto& sent) {
-    const bool stays_open = sent.first.starts_with(kPagerDutyPrefix);
-    return sent.second.at + (stays_open ? kPagerDutyResolvedWithin : kCatchUpMax) >
+    return sent.second.at + traits_of(channel_name_in(sent.first)).withdrawn_within >
            context_.cluster_time();
   };
   if (std::ranges::none_of(turn.page.sent, recent)) return;

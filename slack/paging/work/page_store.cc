@@ -36,6 +36,11 @@ std::string Recipient::route() const {
   return user + ' ' + name_of(contact.channel) + ' ' + to_string(hash).substr(0, 8);
 }
 
+std::string_view channel_name_in(std::string_view route) {
+  route = route.substr(0, route.rfind(' '));
+  return route.substr(route.rfind(' ') + 1);
+}
+
 std::uint32_t steps_owed(const Page& page, const Recipient& recipient, crdt::WallTime now) {
   if (page.hold) return 0;
   const std::string route = recipient.route();

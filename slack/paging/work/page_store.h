@@ -34,6 +34,9 @@ struct Recipient {
   [[nodiscard]] std::string route() const;
 };
 
+// Returns the <channel> of a Recipient::route().
+[[nodiscard]] std::string_view channel_name_in(std::string_view route);
+
 // A page, with what its messages say about the incident. Texts are markup.
 struct FoundPage {
   ChannelId incident;        // The one that has taken over, after a merge.

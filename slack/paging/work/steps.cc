@@ -107,13 +107,9 @@ std::optional<PageHold> hold_due(const Page& page, const Maintenance& maintenanc
   if (crdt::planted(crdt::Bug::kMaintenanceHoldsFirstStepOnly) && !page.steps.empty())
     return std::nullopt;
   const crdt::WallTime time = maintenance_time(page, now);
-  std::optional<PageHold> hold;
-  for (const auto& [name, labels] : page.firing_alerts) {
-    const Window* window = maintenance.covering(labels, time, page.ended_windows);
-    if (window == nullptr) return std::nullopt;
-    if (!hold || window->end < hold->until) hold = {time, window->end, window->id};
-  }
-  return hold;
+  const Window* window = maintenance.covering_all(page.firing_alerts, time, page.ended_windows);
+  if (window == nullptr) return std::nullopt;
+  return PageHold{time, window->end, window->id};
 }
 
 void hold_page(Draft& draft, const Page& page, const PageHold& hold) {

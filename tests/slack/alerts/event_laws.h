@@ -56,12 +56,7 @@ inline std::string broken_body_law(std::string_view bytes) {
   if (!body) return "";
   std::string broken = broken_event_law(read_pagerduty_event(*body));
   broken += broken_event_law(read_opsgenie_alert(*body));
-  static const std::vector<Mapping> kShipped = [] {
-    std::vector<Mapping> all;
-    for (const auto& [name, json] : built_in_mappings()) all.push_back(parse_mapping(json).value());
-    return all;
-  }();
-  for (const Mapping& mapping : kShipped) {
+  for (const auto& [name, mapping] : built_in_mappings()) {
     const auto event = apply_mapping(mapping, *body);
     if (event && event->key.empty()) return "a mapped event has a key";
     broken += broken_event_law(event);

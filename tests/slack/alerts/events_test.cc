@@ -12,10 +12,14 @@ using testing::HasSubstr;
 using testing::StartsWith;
 using tests::changed_sample;
 
-crdt::Result<AlertEvent> mapped_event(std::string_view mapping, std::string_view body) {
+crdt::Result<AlertEvent> mapped_event(const Mapping& mapping, std::string_view body) {
   const auto parsed = parse_event_body(body);
   if (!parsed) return parsed.error();
-  return apply_mapping(parse_mapping(mapping).value(), *parsed);
+  return apply_mapping(mapping, *parsed);
+}
+
+crdt::Result<AlertEvent> mapped_event(std::string_view mapping, std::string_view body) {
+  return mapped_event(parse_mapping(mapping).value(), body);
 }
 
 crdt::Result<AlertEvent> generic_event(std::string_view body) {
